@@ -351,6 +351,41 @@ func TestTopicsOfAnOldCluster(t *testing.T) {
 	}
 }
 
+// All nodes have set their index aside at once, and one of them is gone for good.
+func TestTopicsSurviveAFaultOfAllIndexes(t *testing.T) {
+	tier.Slow(t)
+	for name, harm := range map[string]func(*cluster){
+		"all have their records": func(*cluster) {},
+		"a new key":              func(c *cluster) { c.renew() },
+		"one has its records": func(c *cluster) {
+			for _, conf := range c.confs[1:] {
+				os.RemoveAll(filepath.Join(conf.Dir, "topics.damaged"))
+			}
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inBubble(t, func(t *testing.T) {
+				c, h := agedTopics(t, 4)
+				c.makeBlocks(2*retained, 0) // so that the block of each head is pruned too
+				c.killAll()
+				for _, conf := range c.confs {
+					if err := os.Rename(filepath.Join(conf.Dir, "topics"), filepath.Join(conf.Dir, "topics.damaged")); err != nil {
+						t.Fatal(err)
+					}
+				}
+				harm(c)
+				for i := range 3 {
+					c.start(i)
+				}
+				for i := range 3 {
+					eventually(t, "a ready node", func() bool { return c.status(i).Ready })
+				}
+				c.keepsTopics(h, 2, 1, 0)
+			})
+		})
+	}
+}
+
 // Nobody is left to ask. The node must not begin its topics anew, and must go on with plain values.
 func TestLostTopicsAreNotInvented(t *testing.T) {
 	inBubble(t, func(t *testing.T) {

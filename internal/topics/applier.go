@@ -5,8 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
-	"path/filepath"
 	"slices"
 	"time"
 
@@ -32,36 +30,57 @@ type applier struct {
 	st      *state
 	fail    context.CancelCauseFunc
 	flushed time.Time
-	aside   bool // there may be an index that was set aside
+	start   checkpoint // as stored when the state was opened
+	aside   bool       // there is an index that was set aside
 }
 
 // resume finds out up to which block the state has the entries.
-func (a *applier) resume(saved checkpoint) error {
+func (a *applier) resume(ctx context.Context, saved checkpoint) error {
 	st, db := a.st, a.conf.Store
 	if hash, err := logstore.HashAt(db, st.Height); st.Height > db.Height() || err == nil && !st.Hash.IsZero() && hash != st.Hash {
 		return fmt.Errorf("%w: it has other blocks than the store, or more", errDamaged)
 	}
+	if st.old {
+		if err := st.adopt(ctx); err != nil {
+			return err
+		}
+	}
+	if err := a.loadHead(); err != nil {
+		return err
+	}
 	if err := a.importBackup(); err != nil {
 		return err
 	}
-	if saved.Records == st.last.Records && saved.Height <= db.Height() {
-		st.Height = max(st.Height, saved.Height)
+	if saved.Height <= db.Height() {
+		a.start = saved
 	}
-	st.Height, a.aside = max(st.Height, min(a.lastWithout(), db.Height())), true
+	a.skipPlain()
+	st.Height, a.aside = max(st.Height, min(a.lastWithout(), db.Height())), len(asides(a.conf.Dir)) > 0
 	a.update(func() { a.durable = checkpoint{} })
-	a.show()
-	return a.loadHead()
+	return nil
 }
 
-// show lets readers see the state, unless it ends within a block.
+// show lets readers see the state, unless it ends within a block, or has yet to be compared with the head.
 func (a *applier) show() {
 	st := a.st
+	early := st.Unchecked > 0 && st.Height < a.signedHeight()
+	var rebuilding error
+	if early || st.Height < a.start.Height {
+		rebuilding = fmt.Errorf("it is rebuilding their index, and has %d of %d entries", st.last.Records, max(st.last.Records, a.start.Records))
+	} else if st.Unchecked > 0 {
+		rebuilding = errors.New("it has rebuilt their index, and waits for other nodes to sign it")
+	}
 	a.update(func() {
-		if a.shown = nil; st.last.Block <= st.Height {
-			a.shown, a.fetching = &view{st, st.last, st.Height, st.Versions, st.Since, a.fail}, false
-			if st.size == 0 {
-				a.durable = checkpoint{st.Height, st.last.Records}
-			}
+		a.rebuilding = rebuilding
+		if early {
+			a.shown = nil
+		}
+		if early || st.last.Block > st.Height {
+			return
+		}
+		a.shown, a.fetching = &view{st, st.last, st.Height, st.Versions, st.Since, st.Unchecked > 0, a.fail}, false
+		if st.size == 0 {
+			a.durable = checkpoint{st.Height, st.last.Records}
 		}
 	})
 }
@@ -69,6 +88,10 @@ func (a *applier) show() {
 // run returns nil when ctx ends. The state is then fit to be saved.
 func (a *applier) run(ctx context.Context) error {
 	for pauses := (pace.Backoff{Min: 20 * time.Millisecond, Max: 5 * time.Second}); ctx.Err() == nil; {
+		if err := a.checkRoot(); err != nil {
+			return err
+		}
+		a.show()
 		if err := a.upkeep(); err != nil {
 			return err
 		}
@@ -78,7 +101,7 @@ func (a *applier) run(ctx context.Context) error {
 		}
 		trouble, err := a.applyBlock(ctx, next)
 		if errors.Is(trouble, logstore.ErrPruned) || errors.Is(trouble, logstore.ErrNotFound) {
-			trouble, err = a.fetchRecords(ctx)
+			trouble, err = a.passPruned(ctx)
 		}
 		if err != nil || ctx.Err() != nil && trouble != nil {
 			return err
@@ -88,20 +111,19 @@ func (a *applier) run(ctx context.Context) error {
 			continue
 		}
 		pauses.Reset()
-		a.show()
 	}
-	return nil
+	return a.checkRoot()
 }
 
-// awaitBlock gives up when a flush is due.
+// awaitBlock gives up when a flush is due, or a rebuild may have got its head.
 func (a *applier) awaitBlock(ctx context.Context, height uint64) bool {
 	if a.conf.Reader.Height() >= height {
 		return true
 	}
-	if a.report(nil); a.aside && a.st.size == 0 && a.st.last.Records >= a.knownRecords() {
-		a.aside = os.RemoveAll(filepath.Join(a.conf.Dir, asideDir)) != nil
+	if a.report(nil); a.aside {
+		a.dropAsides()
 	}
-	if a.st.size > 0 {
+	if a.st.size > 0 || a.aside || a.st.Unchecked > 0 {
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithTimeout(ctx, flushPause)
 		defer cancel()

@@ -20,9 +20,10 @@ import (
 
 var (
 	// errDamaged says that the database must be built again.
-	errDamaged = errors.New("the index of topics is damaged")
-	errClosed  = leveldb.ErrClosed
-	errMissing = fmt.Errorf("%w: a record is missing", errDamaged)
+	errDamaged   = errors.New("the index of topics is damaged")
+	errClosed    = leveldb.ErrClosed
+	errMissing   = fmt.Errorf("%w: a record is missing", errDamaged)
+	errMalformed = fmt.Errorf("%w: a record does not fit its key", errDamaged)
 )
 
 // database is LevelDB behind a buffer of writes. It has no files before the first flush. Badger will not do here: the index

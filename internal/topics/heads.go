@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"time"
 
+	"abad/bft"
 	"abad/internal/codec"
 	"abad/internal/logstore"
 	"abad/internal/pace"
@@ -36,11 +37,39 @@ type keptHead struct {
 	Key string `cbor:"-2,keyasint"`
 }
 
+// loadHead ignores a head of a block that is not in the log, as after a restore.
 func (s *Service) loadHead() error {
 	head := new(keptHead)
 	known, err := logstore.ReadMeta(s.conf.Store, headMeta, head)
-	if known {
+	if known && head.Header.Epoch <= s.conf.Store.Height() && !errors.Is(s.checkHeader(head.Header), errOtherBlock) {
 		s.update(func() { s.head = head })
+	}
+	return err
+}
+
+// lastHead returns nil if there is none.
+func (s *Service) lastHead() *keptHead {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.head
+}
+
+func (s *Service) signedHeight() uint64 {
+	if head := s.lastHead(); head != nil {
+		return head.Header.Epoch
+	}
+	return 0
+}
+
+// checkHeader checks that the header of a signed head is in the log. Where headers are pruned the era tells, because a forced
+// restart begins a new one.
+func (s *Service) checkHeader(signed ledger.BlockHeader) error {
+	own, err := s.header(signed.Epoch)
+	switch pruned := errors.Is(err, logstore.ErrPruned); {
+	case err == nil && own.Hash() != signed.Hash(), pruned && signed.Era != s.conf.Keys.Ended.Of(signed.Epoch):
+		return errOtherBlock
+	case pruned:
+		return nil
 	}
 	return err
 }
@@ -56,29 +85,34 @@ func (s *Service) provable(height uint64) bool {
 
 // Head returns the head of a block, without a certificate. It waits briefly for the block.
 func (s *Service) Head(ctx context.Context, height uint64) (head proof.TopicHead, err error) {
-	err = s.read(ctx, height, func(v view) error {
-		if height < v.since {
-			return fmt.Errorf("the topics here begin with block %d", v.since)
-		}
-		if height < v.Block {
-			after, err := search(v.versions, func(i uint64) (bool, error) {
-				older, err := v.state.version(i + 1)
-				return older.Block > height, err
-			})
-			if err == nil {
-				v.version, err = v.state.version(after)
-			}
-			if err != nil {
-				return err
-			}
-		}
-		head.Root = v.Root
-		return nil
-	})
-	if err == nil {
-		head.Header, err = s.header(height)
+	v, err := s.await(ctx, height, true)
+	if err != nil {
+		return head, err
 	}
+	if head.Root, err = v.rootAt(height); err != nil {
+		return head, v.explain(err)
+	}
+	head.Header, err = s.header(height)
 	return head, err
+}
+
+// rootAt returns the root after a block, up to that of the view.
+func (v view) rootAt(height uint64) (bft.Hash, error) {
+	if height < v.since {
+		return bft.Hash{}, fmt.Errorf("the topics here begin with block %d", v.since)
+	}
+	if height >= v.Block {
+		return v.Root, nil
+	}
+	after, err := search(v.versions, func(i uint64) (bool, error) {
+		older, err := v.state.version(i + 1)
+		return older.Block > height, err
+	})
+	if err != nil {
+		return bft.Hash{}, err
+	}
+	older, err := v.state.version(after)
+	return older.Root, err
 }
 
 func (s *Service) header(height uint64) (ledger.BlockHeader, error) {
@@ -184,7 +218,7 @@ func (s *Service) renewHead(ctx context.Context) error {
 		case head.Header.Hash() != theirs.Header.Hash():
 			return errOtherBlock
 		case head.Root != theirs.Root:
-			return fmt.Errorf("%w: the cluster has signed other topics for block %d", errDamaged, head.Header.Epoch)
+			return fmt.Errorf("%w for block %d", errWrongRoot, head.Header.Epoch)
 		}
 		if err := s.setHead(head); err != nil || head.Header.Epoch >= v.height {
 			return err
@@ -195,12 +229,13 @@ func (s *Service) renewHead(ctx context.Context) error {
 
 var errOtherBlock = errors.New("its head is of a block that a forced restart has dropped")
 
-// setHead keeps a head by the present key, unless there is a better one. Only keepHead calls it.
+// setHead keeps a head by the present key, unless there is a better one. Only keepHead calls it. A later head is better
+// even without its map, since a rebuild is checked against it.
 func (s *Service) setHead(signed proof.TopicHead) error {
 	head := keptHead{signed, s.present}
 	head.Links = s.conf.Links
 	s.mu.Lock()
-	better := s.provable(head.Header.Epoch+1) || s.shown == nil || head.Header.Epoch < s.shown.state.oldest.Load()
+	better := s.head != nil && s.head.Header.Epoch > head.Header.Epoch || s.shown == nil || head.Header.Epoch < s.shown.state.oldest.Load()
 	same := s.head != nil && s.head.Root == head.Root && s.isByPresentKey()
 	if s.mu.Unlock(); better {
 		return nil

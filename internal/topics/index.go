@@ -22,6 +22,7 @@ const (
 	nodeKey     = "m" // hash: a node of the map
 	versionKey  = "v" // number, from 1: a [version]
 	garbageKey  = "g" // the same: the hashes of the nodes that it has replaced
+	revivedKey  = "b" // hash of a node that was garbage: the last version that has brought it back
 	progressKey = "p" // number of the last flush: the [progress]
 )
 
@@ -46,7 +47,25 @@ type version struct {
 // index reads the database. It is safe for concurrent use.
 type index struct{ *database }
 
-func (x index) node(hash bft.Hash) ([]byte, error) { return x.get(nodeKey + string(hash[:])) }
+func (x index) node(hash bft.Hash) ([]byte, error) {
+	node, err := x.get(nodeKey + string(hash[:]))
+	if err == nil && bft.Sum(node) != hash {
+		return nil, errMalformed
+	}
+	return node, err
+}
+
+// number reads a place or the number of a version.
+func (x index) number(key string) (n uint64, known bool, err error) {
+	data, err := x.find(key)
+	if data == nil || err != nil {
+		return 0, false, err
+	}
+	if len(data) != 8 {
+		return 0, false, errMalformed
+	}
+	return binary.BigEndian.Uint64(data), true, nil
+}
 
 func (x index) list(root bft.Hash, id topictree.ListID) (topictree.List, error) {
 	return topictree.Lookup(root, id, x.node)
@@ -69,7 +88,11 @@ func (x index) record(id topictree.ListID, place uint64) (topictree.Record, erro
 	if err != nil {
 		return topictree.Record{}, err
 	}
-	return topictree.DecodeRecord(data)
+	r, err := topictree.DecodeRecord(data)
+	if err != nil {
+		return r, errMalformed
+	}
+	return r, nil
 }
 
 // policy returns a version of a topic's policy, or nil for version 0.
@@ -78,6 +101,9 @@ func (x index) policy(name string, version uint64) (*topic.Policy, error) {
 		return nil, nil
 	}
 	r, err := x.record(topictree.Changes(name), version-1)
+	if err == nil && (r.Policy == nil || r.Topic != name) {
+		return nil, errMalformed
+	}
 	return r.Policy, err
 }
 
@@ -123,10 +149,13 @@ func (x index) version(number uint64) (v version, err error) {
 		return v, nil
 	}
 	data, err := x.get(numbered(versionKey, number))
-	if err == nil {
-		_, err = binary.Decode(data, binary.BigEndian, &v)
+	if err != nil {
+		return v, err
 	}
-	return v, err
+	if _, err := binary.Decode(data, binary.BigEndian, &v); err != nil {
+		return v, errMalformed
+	}
+	return v, nil
 }
 
 // search returns the first number below count for which a test holds, or count. It must hold for all later ones.

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"encoding/binary"
 	"errors"
 	"fmt"
 	"time"
@@ -30,11 +29,12 @@ var ErrUnavailable = errors.New("topics are unavailable at this node")
 // Await waits briefly until the topics have the entries up to a block. The errors are [topic.ErrOldRules], [ErrUnavailable],
 // [Config].Stopped and those of ctx, as for all reads.
 func (s *Service) Await(ctx context.Context, height uint64) error {
-	_, err := s.await(ctx, height)
+	_, err := s.await(ctx, height, false)
 	return err
 }
 
-func (s *Service) await(ctx context.Context, height uint64) (v view, err error) {
+// await returns an unchecked view only for signing.
+func (s *Service) await(ctx context.Context, height uint64, signing bool) (v view, err error) {
 	if err := s.Enabled(); err != nil {
 		return v, err
 	}
@@ -42,13 +42,13 @@ func (s *Service) await(ctx context.Context, height uint64) (v view, err error) 
 	reached := func() bool {
 		s.mu.Lock()
 		defer s.mu.Unlock()
-		if trouble = s.trouble; s.shown != nil {
+		if trouble = cmp.Or(s.trouble, s.rebuilding); s.shown != nil {
 			v = *s.shown
 		}
 		if s.stopped {
 			err = s.conf.Stopped
 		}
-		return s.stopped || s.shown != nil && v.height >= height
+		return s.stopped || s.shown != nil && v.height >= height && (signing || !v.unchecked)
 	}
 	if reached() {
 		return v, err
@@ -84,7 +84,7 @@ func (v view) explain(err error) error {
 // read calls use with the topics after a block, or a later one.
 func (s *Service) read(ctx context.Context, height uint64, use func(view) error) error {
 	for {
-		v, err := s.await(ctx, height)
+		v, err := s.await(ctx, height, false)
 		if err == nil {
 			err = v.explain(use(v))
 		}
@@ -288,11 +288,14 @@ func (v view) settle(receipt *api.TopicReceipt) error {
 	if receipt.Outcome != api.EntryPending {
 		return nil
 	}
-	place, err := v.state.find(digestKey + string(receipt.Digest[:]))
-	if place == nil || binary.BigEndian.Uint64(place) >= v.Records {
+	place, known, err := v.state.number(digestKey + string(receipt.Digest[:]))
+	if !known || place >= v.Records {
 		return err
 	}
-	r, err := v.state.record(topictree.Journal, binary.BigEndian.Uint64(place))
+	r, err := v.state.record(topictree.Journal, place)
+	if err == nil && r.Digest != receipt.Digest {
+		return errMalformed
+	}
 	if err == nil {
 		*receipt = r.Receipt()
 	}

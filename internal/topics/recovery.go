@@ -27,6 +27,8 @@ const (
 // errNoSource says that neither the log nor a peer has what comes next.
 var errNoSource = errors.New("the blocks that they need are pruned, and their records cannot be fetched")
 
+var errAwaited = errors.New("it does not yet have their records for the pruned blocks")
+
 var errNoRoom = errors.New("the disk has no room for them: free some space")
 
 // Request asks for a head, if possible of a height or a later one, and for the records of the journal that it covers.
@@ -39,7 +41,7 @@ type Request struct {
 type Answer struct {
 	Proof   proof.TopicProof `cbor:"0,keyasint"`
 	Records [][]byte         `cbor:"1,keyasint,omitempty"`
-	Lacks   bool             `cbor:"2,keyasint,omitempty"` // the peer cannot get the records itself
+	Lacks   bool             `cbor:"2,keyasint,omitempty"` // the peer cannot get the records after its head, if it has one
 }
 
 // Answer answers a node or a follower.
@@ -48,16 +50,22 @@ func (s *Service) Answer(ctx context.Context, r Request, turn Turn) (a Answer, e
 		return a, err
 	}
 	s.mu.Lock()
-	a.Lacks = r.From > 0 && errors.Is(s.trouble, errNoSource) && !s.fetching
-	if s.mu.Unlock(); a.Lacks {
-		return a, nil
+	lacks, signed := r.From > 0 && errors.Is(s.trouble, errNoSource) && !s.fetching, s.provable(0)
+	s.mu.Unlock()
+	if lacks && !signed {
+		return Answer{Lacks: true}, nil
+	} else if lacks { // the peer may have the blocks after the head
+		r.Height = 0
 	}
 	err = s.readSigned(ctx, min(r.Height, s.conf.Reader.Height()), 0, func(v view, head keptHead) error {
-		if a = (Answer{Proof: proof.TopicProof{Head: head.TopicHead}}); r.From == 0 {
+		if a = (Answer{Proof: proof.TopicProof{Head: head.TopicHead}, Lacks: lacks}); r.From == 0 {
 			return nil
 		}
 		return turn.run(ctx, func() error { return v.journal(r.From-1, &a) })
 	})
+	if err != nil && lacks {
+		return Answer{Lacks: true}, nil
+	}
 	return a, err
 }
 
@@ -123,11 +131,11 @@ func (a *applier) fetchRecords(ctx context.Context) (trouble, err error) {
 		var count uint64
 		began, lacking := time.Now(), 0
 		trouble := a.askPeers(ctx, Request{Height: height, From: st.last.Records + 1}, askTimeout, func(ctx context.Context, answer Answer) (err error) {
-			if got = answer; answer.Lacks {
+			got = answer
+			if count, err = a.checkRecords(ctx, answer); err != nil && answer.Lacks {
 				lacking++
 				return errors.New("a peer lacks them too")
 			}
-			count, err = a.checkRecords(ctx, answer)
 			return err
 		})
 		a.update(func() { a.nowhere = trouble != nil && (a.nowhere || lacking == len(a.conf.Peers)) })
@@ -147,9 +155,9 @@ func (a *applier) fetchRecords(ctx context.Context) (trouble, err error) {
 		}
 		if head := got.Proof.Head; st.last.Records == count {
 			if st.last.Root != head.Root {
-				return nil, fmt.Errorf("%w: its records are not those that the cluster has signed", errDamaged)
+				return nil, errWrongRoot
 			}
-			st.Height = head.Header.Epoch
+			st.Height, st.Unchecked = head.Header.Epoch, 0
 			return nil, nil
 		}
 		if err := a.upkeep(); err != nil {
@@ -164,7 +172,7 @@ func (s *Service) awaitsRecords() bool {
 	pruned := s.conf.Reader.Lacking().Last()
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return pruned > s.lastWithout() && (s.shown == nil || s.shown.height < pruned) && !s.nowhere
+	return pruned > s.lastWithout() && (s.shown == nil || s.shown.unchecked || s.shown.height < pruned) && !s.nowhere
 }
 
 // checkRecords returns the length of the journal, if an answer has its next records. It waits for the block of the head, so the
@@ -180,11 +188,7 @@ func (a *applier) checkRecords(ctx context.Context, answer Answer) (count uint64
 	if err := a.conf.Reader.WaitHeight(ctx, signed.Epoch); err != nil {
 		return 0, err
 	}
-	own, err := a.header(signed.Epoch)
-	if err == nil && own.Hash() != signed.Hash() {
-		err = errOtherBlock
-	}
-	return count, err
+	return count, a.checkHeader(signed)
 }
 
 // backupChunk is a part of the journal. The last one says up to which block the journal is whole.

@@ -2,11 +2,13 @@
 // for it.
 //
 //	state.go     the rule, and how the index grows; index.go reads it, and database.go stores it
+//	garbage.go   deletes the nodes of old versions
 //	service.go   opens the index, and says what may be pruned; applier.go feeds it the blocks
 //	append.go    the door for new entries; verified.go remembers those that have passed
 //	reads.go     pages, receipts and lists for clients
 //	heads.go     gets the cluster's signature of the root
-//	recovery.go  the way back if the blocks are pruned: from any peer, or from a backup
+//	rebuild.go   the way back from a damaged index, by its own records; aside.go keeps and reads it
+//	recovery.go  the way back without those records: from any peer, or from a backup
 //
 // Each entry with a good signature gets a record in the journal, whether it counts or not, and all else follows from that
 // list. The signed root covers it. So a copy that lacks blocks takes records from anybody, and needs no snapshot.
@@ -35,8 +37,8 @@ import (
 )
 
 const (
-	// indexDir is within the directory of the store. A damaged index stays in asideDir until another one has caught up.
-	indexDir, asideDir = "topics", "topics.damaged"
+	// indexDir is within the directory of the store.
+	indexDir = "topics"
 	// checkpointMeta has the [checkpoint]. It is written after each flush, and after checkpointStep blocks without entries.
 	checkpointMeta = "topics"
 	checkpointStep = 256
@@ -77,6 +79,7 @@ type view struct {
 	version
 	height          uint64
 	versions, since uint64 // see [progress]
+	unchecked       bool   // see [progress]
 	fail            context.CancelCauseFunc
 }
 
@@ -90,20 +93,22 @@ type Service struct {
 	present string         // the cluster's key
 
 	verified verified
+	refuted  int // how many of the indexes that were set aside have led to a wrong root. Only Run uses it
 
-	mu       sync.Mutex
-	shown    *view // nil while there is none
-	durable  checkpoint
-	head     *keptHead
-	attempts uint64 // to get one
-	absent   bool   // the last one has failed
-	turn     int    // among the peers
-	stopped  bool
-	trouble  error
-	since    time.Time // of the trouble
-	fetching bool      // records, from peers
-	nowhere  bool      // every peer has said that it lacks them too, though it may have stopped since
-	known    uint64    // the journal has at least so many records
+	mu         sync.Mutex
+	shown      *view // nil while there is none
+	durable    checkpoint
+	head       *keptHead
+	attempts   uint64 // to get one
+	absent     bool   // the last one has failed
+	turn       int    // among the peers
+	stopped    bool
+	trouble    error
+	since      time.Time // of the trouble
+	rebuilding error     // how far a new index has got; nil once it is as far as the old one
+	fetching   bool      // records, from peers
+	nowhere    bool      // every peer has said that it lacks them too, though it may have stopped since
+	known      uint64    // the journal has at least so many records
 
 	saving sync.Mutex
 	saved  checkpoint
@@ -157,7 +162,7 @@ func (s *Service) Run(ctx context.Context) {
 		}
 		if errors.Is(err, errDamaged) {
 			s.conf.Log.Warn("building the index of topics again", "why", err)
-			err = cmp.Or(s.setAside(), err)
+			err = cmp.Or(s.discard(err), err)
 		}
 		if s.report(err); time.Since(began) > pauses.Max {
 			pauses.Reset()
@@ -189,26 +194,29 @@ func (s *Service) runOpen(ctx context.Context) error {
 	defer fail(nil)
 	defer s.update(func() { s.shown, s.fetching = nil, false })
 	a := &applier{Service: s, st: st, fail: fail, flushed: time.Now()}
-	if err := a.resume(saved); err != nil {
+	if err := a.resume(ctx, saved); err != nil {
 		return err
 	}
 	tasks.Go(func() { s.keepHead(open) })
 	tasks.Go(func() { fail(s.keepScrubbing(open, st.index)) })
-	if err := a.run(open); err != nil {
-		return err
-	}
-	if ctx.Err() != nil && st.size > 0 {
+	err = a.run(open)
+	if err == nil && ctx.Err() != nil && st.size > 0 {
 		_ = a.save() // or the next start applies some blocks again
 	}
-	return context.Cause(open)
+	if err = cmp.Or(err, context.Cause(open)); errors.Is(err, errWrongRoot) && st.Unchecked > 0 {
+		return fmt.Errorf("%w: %w", errRefuted, err)
+	}
+	return err
 }
 
-func (s *Service) setAside() error {
-	dir := filepath.Join(s.conf.Dir, indexDir)
-	if os.Rename(dir, filepath.Join(s.conf.Dir, asideDir)) != nil { // there is one already, which has more
-		return os.RemoveAll(dir)
+// discard makes room for a new index.
+func (s *Service) discard(why error) error {
+	if errors.Is(why, errRefuted) { // it is only a copy
+		s.refuted++
+		return os.RemoveAll(filepath.Join(s.conf.Dir, indexDir))
 	}
-	return nil
+	s.refuted = 0
+	return setAside(s.conf.Dir)
 }
 
 // report records why the topics are not up to date, or nil.
@@ -254,17 +262,21 @@ func (s *Service) Prunable(height uint64) uint64 {
 		return height
 	}
 	s.mu.Lock()
-	durable, lost := s.durable, errors.Is(s.trouble, errNoSource) || s.fetching
+	durable, lost, nowhere := s.durable, errors.Is(s.trouble, errNoSource) || s.fetching, s.nowhere
 	s.mu.Unlock()
-	if lost { // the blocks are of no use without those before them
+	s.saving.Lock()
+	saved := s.saved
+	s.saving.Unlock()
+	if lost {
+		// The last peer with records cannot get a new head signed, so its records are of use only with the blocks after them.
+		if room, _ := s.conf.Store.Room(); saved.Records > 0 && !nowhere && room >= store.RoomAmple {
+			return min(height, durable.Height, saved.Height)
+		}
 		return height
 	}
 	height = min(height, durable.Height)
-	s.saving.Lock()
-	saved := s.saved.Height
-	s.saving.Unlock()
-	if saved < height && s.saveCheckpoint(1) != nil {
-		return saved
+	if saved.Height < height && s.saveCheckpoint(1) != nil {
+		return saved.Height
 	}
 	return height
 }
@@ -312,14 +324,16 @@ func (s *Service) Status() (status *api.TopicStatus, checks []api.ReadyCheck) {
 	if s.provable(0) {
 		status.Signed = s.head.Header.Epoch
 	}
-	if s.trouble != nil {
-		status.Trouble = s.trouble.Error()
-	}
+	trouble := cmp.Or(s.trouble, s.rebuilding)
 	if s.fetching {
-		status.Trouble = fmt.Sprintf("it is fetching the records of %d entries from its peers", s.known)
-		checks = append(checks, api.ReadyCheck{Name: "topics", Text: "topics are unavailable: " + status.Trouble})
+		trouble = fmt.Errorf("it is fetching the records of %d entries from its peers", s.known)
+		checks = append(checks, api.ReadyCheck{Name: "topics", Text: "topics are unavailable: " + trouble.Error()})
 	} else if awaited {
-		checks = append(checks, api.ReadyCheck{Name: "topics", Text: "topics are unavailable: it does not yet have their records for the pruned blocks"})
+		trouble = cmp.Or(trouble, errAwaited)
+		checks = append(checks, api.ReadyCheck{Name: "topics", Text: "topics are unavailable: " + errAwaited.Error()})
+	}
+	if trouble != nil {
+		status.Trouble = trouble.Error()
 	}
 	return status, checks
 }

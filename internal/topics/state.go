@@ -1,12 +1,12 @@
 package topics
 
 import (
+	"cmp"
 	"encoding/binary"
 	"errors"
 	"fmt"
 	"io/fs"
 	"os"
-	"slices"
 	"sync/atomic"
 
 	"abad/api"
@@ -46,6 +46,10 @@ type progress struct {
 
 	Versions, Flushes uint64
 	Freed, FreedBlock uint64 // the last version whose garbage is deleted, and its block
+
+	// Unchecked is the block that a signed root must cover before readers see the index, or 0. Release 0.4.0 ignores this
+	// field, and does not write it.
+	Unchecked uint64
 }
 
 // state changes the database. Only one goroutine uses it. After an error it must be opened again.
@@ -53,6 +57,7 @@ type state struct {
 	index
 	progress
 	last version
+	old  bool // release 0.4.0 has made the last flush, see [state.adopt]
 
 	pending  version // the next one, while Records is above that of last
 	lists    map[topictree.ListID]*topictree.Frontier
@@ -86,12 +91,22 @@ func openState(dir string) (*state, error) {
 // the one before it.
 func (s *state) loadProgress() error {
 	keys, err := s.keys(progressKey, "", 2)
-	if err != nil || len(keys) == 0 {
+	if err != nil {
 		return err
+	}
+	if len(keys) == 0 {
+		if others, err := s.keys("", "", 1); err != nil || len(others) == 0 {
+			return err
+		}
+		return errMissing
 	}
 	data, err := s.get(keys[0])
 	if err != nil {
 		return err
+	}
+	s.old = len(data) == binary.Size(s.progress)-binary.Size(s.Unchecked)
+	if s.old {
+		data = binary.BigEndian.AppendUint64(data, 0)
 	}
 	if _, err := binary.Decode(data, binary.BigEndian, &s.progress); err != nil || len(keys) > 1 {
 		return fmt.Errorf("%w: a write is lost", errDamaged)
@@ -101,6 +116,9 @@ func (s *state) loadProgress() error {
 	}
 	return err
 }
+
+// touch makes a flush due, for a change of the progress alone.
+func (s *state) touch() { s.put(numbered(progressKey, s.Flushes), nil) }
 
 // save makes all versions durable. hash is that of block Height.
 func (s *state) save(hash bft.Hash) error {
@@ -207,48 +225,24 @@ func (s *state) commit() (err error) {
 	for id := range s.changed {
 		lists = append(lists, topictree.List{ID: id, Count: s.lists[id].Count, Root: s.lists[id].Root()})
 	}
-	replaced := map[bft.Hash]bool{}
+	s.Versions++
+	var garbage []byte
+	var failed error
 	s.pending.Root, err = topictree.Editor{
 		Nodes: s.node,
-		Drop:  func(hash bft.Hash) { replaced[hash] = true },
-		Put:   func(hash bft.Hash, node []byte) { delete(replaced, hash); s.put(nodeKey+string(hash[:]), node) },
+		Drop:  func(hash bft.Hash) { garbage = append(garbage, hash[:]...) },
+		Put:   func(hash bft.Hash, node []byte) { failed = cmp.Or(failed, s.putNode(hash, node)) },
 	}.Set(s.last.Root, lists)
-	if err != nil {
+	if err := cmp.Or(err, failed); err != nil {
 		return err
 	}
 	s.last = s.pending
-	s.Versions++
 	data, _ := binary.Append(nil, binary.BigEndian, s.last) // its size is fixed
 	s.put(numbered(versionKey, s.Versions), data)
-	var garbage []byte
-	for hash := range replaced {
-		garbage = append(garbage, hash[:]...)
-	}
 	s.put(numbered(garbageKey, s.Versions), garbage)
 	if clear(s.changed); len(s.lists) > maxCached {
 		clear(s.lists)
 		clear(s.policies)
-	}
-	return nil
-}
-
-// free deletes the nodes that versions have replaced, from the oldest version on, as long as nobody needs the one before it.
-func (s *state) free(unneeded func(version) bool) error {
-	for s.Freed < s.Versions && s.size < flushBytes {
-		v, err := s.version(s.Freed + 1)
-		if err != nil || !unneeded(v) {
-			return err
-		}
-		garbage, err := s.find(numbered(garbageKey, s.Freed+1))
-		if err != nil {
-			return err
-		}
-		s.Freed, s.FreedBlock = s.Freed+1, v.Block
-		s.oldest.Store(max(s.FreedBlock, s.Since))
-		for hash := range slices.Chunk(garbage, len(bft.Hash{})) {
-			s.put(nodeKey+string(hash), nil)
-		}
-		s.put(numbered(garbageKey, s.Freed), nil)
 	}
 	return nil
 }

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"sync"
 	"testing"
 
 	"pgregory.net/rapid"
@@ -22,9 +23,14 @@ func must(t interface{ Fatal(...any) }, errs ...error) {
 	}
 }
 
-func signerOf(number byte) ed25519.PrivateKey {
-	return ed25519.NewKeyFromSeed(append(make([]byte, 31), number))
-}
+var allSigners = sync.OnceValue(func() (keys [256]ed25519.PrivateKey) {
+	for i := range keys {
+		keys[i] = ed25519.NewKeyFromSeed(append(make([]byte, 31), byte(i)))
+	}
+	return keys
+})
+
+func signerOf(number byte) ed25519.PrivateKey { return allSigners()[number] }
 
 func count(t *rapid.T, s *state, prefix string) int {
 	keys, err := s.keys(prefix, "", 1<<20)

@@ -75,6 +75,17 @@ func Lookup(root bft.Hash, id ListID, nodes Nodes) (List, error) {
 	}
 }
 
+// Walk reads all nodes of a map.
+func Walk(root bft.Hash, nodes Nodes) error {
+	children, _, err := decodeNode(root, nodes)
+	for _, child := range children {
+		if err := Walk(child, nodes); err != nil {
+			return err
+		}
+	}
+	return err
+}
+
 // Editor changes a map.
 type Editor struct {
 	Nodes Nodes

@@ -1,0 +1,284 @@
+package topics
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"sync/atomic"
+	"testing"
+
+	"abad/bft"
+	"abad/internal/testnet"
+	"abad/internal/tier"
+)
+
+// history is a model with the source of its entries.
+type history struct {
+	model
+	dice *rand.Rand
+}
+
+func (h history) add(rigs ...*rig) {
+	h.write(h.dice, 20, rigs...)
+	rest()
+}
+
+// prunedHistory leaves the rigs stopped, with 60 signed entries in three blocks, and so many of five blocks not pruned.
+func prunedHistory(keep uint64, rigs ...*rig) history {
+	h := history{model{}, rand.New(rand.NewPCG(1, 0))}
+	for range 3 {
+		h.add(rigs...)
+	}
+	for _, r := range rigs {
+		r.grow()
+		r.grow()
+		rest()
+		r.prune(keep)
+		r.stop()
+	}
+	return h
+}
+
+func inBubble(t *testing.T, name string, test func(*testing.T)) {
+	t.Run(name, func(t *testing.T) { testnet.Bubble(t, test) })
+}
+
+func (r *rig) moveAside() { must(r.t, setAside(r.config.Dir)) }
+
+func (r *rig) hasAsides(want int) {
+	r.t.Helper()
+	if got := asides(r.config.Dir); len(got) != want {
+		r.t.Fatalf("set aside: %q, want %d", got, want)
+	}
+}
+
+// asks gives a stopped rig a peer, which can be taken down.
+func (r *rig) asks(peer *rig) (down *atomic.Bool) {
+	down = new(atomic.Bool)
+	r.config.Peers = []bft.ID{1}
+	r.config.Ask = func(ctx context.Context, _ bft.ID, q Request) (Answer, error) {
+		if down.Load() {
+			return Answer{}, errors.New("the peer is down")
+		}
+		return peer.Answer(ctx, q, nil)
+	}
+	return down
+}
+
+func flipped(value []byte) []byte {
+	value[len(value)-1] ^= 1
+	return value
+}
+
+func otherWriter(record []byte) []byte {
+	record[40] ^= 1
+	return record
+}
+
+// asOfRelease040 cuts off the field that this release did not write.
+func asOfRelease040(progress []byte) []byte { return progress[:len(progress)-8] }
+
+func TestRebuildNeedsNobody(t *testing.T) {
+	tier.Slow(t)
+	removeFiles := func(r *rig, pattern string) {
+		files, _ := filepath.Glob(filepath.Join(r.path(indexDir), pattern))
+		must(r.t, os.Remove(files[0]))
+	}
+	for name, harm := range map[string]func(*rig){
+		"no nodes":       func(r *rig) { r.edit(indexDir, nodeKey, deleted) },
+		"wrong nodes":    func(r *rig) { r.edit(indexDir, nodeKey, flipped) },
+		"no items":       func(r *rig) { r.edit(indexDir, itemKey, deleted) },
+		"wrong items":    func(r *rig) { r.edit(indexDir, itemKey, flipped) },
+		"no versions":    func(r *rig) { r.edit(indexDir, versionKey, deleted) },
+		"wrong roots":    func(r *rig) { r.edit(indexDir, versionKey, flipped) },
+		"short versions": func(r *rig) { r.edit(indexDir, versionKey, func(v []byte) []byte { return v[:3] }) },
+		"no progress":    func(r *rig) { r.edit(indexDir, progressKey, deleted) },
+		"no manifest":    func(r *rig) { removeFiles(r, "MANIFEST-*") },
+		"set aside":      (*rig).moveAside,
+		"a short one is aside already": func(r *rig) {
+			must(r.t, os.CopyFS(r.path(asideDirs[0]), os.DirFS(r.path(indexDir))))
+			r.edit(asideDirs[0], numbered(recordKey, 5), deleted)
+			r.edit(indexDir, versionKey, deleted)
+		},
+		"two bad ones are aside already": func(r *rig) {
+			for _, dir := range asideDirs {
+				must(r.t, os.CopyFS(r.path(dir), os.DirFS(r.path(indexDir))))
+				r.edit(dir, numbered(recordKey, 5), otherWriter)
+			}
+			r.edit(indexDir, versionKey, deleted)
+		},
+	} {
+		for head, keep := range map[string]uint64{"pruned": 1, "not pruned": 3} {
+			inBubble(t, name+", the head's block is "+head, func(t *testing.T) {
+				r := newRig(t)
+				h := prunedHistory(keep, r)
+				harm(r)
+				r.silent.Store(true)
+				r.start()
+				_, _ = r.List(t.Context(), "", "", 100, Read{}) // finds the damage
+				rest()
+				h.compare(r)
+				page, err := r.proved("names/0")
+				must(t, err)
+				h.comparePage(r, page)
+				r.hasAsides(0)
+				h.add(r)
+				h.compare(r)
+			})
+		}
+	}
+}
+
+func TestWrongRecordsAreNeverServed(t *testing.T) {
+	tier.Slow(t)
+	for name, change := range map[string]func([]byte) []byte{
+		"another writer": otherWriter,
+		"a later block":  func(record []byte) []byte { record[64] = 1; return record },
+		"malformed":      func(record []byte) []byte { return record[:9] },
+		"missing":        deleted,
+	} {
+		for head, keep := range map[string]uint64{"pruned": 1, "not pruned": 3} {
+			inBubble(t, name+", the head's block is "+head, func(t *testing.T) {
+				r, peer := newRig(t), newRig(t)
+				h := prunedHistory(keep, r, peer)
+				r.edit(indexDir, numbered(recordKey, 30), change)
+				r.moveAside()
+				down := r.asks(peer)
+				down.Store(true)
+				r.start()
+				r.servesNothing()
+				rest()
+				if head, err := r.Head(t.Context(), 2); err == nil {
+					t.Errorf("it would sign %+v", head)
+				}
+				if a, _ := r.Answer(t.Context(), Request{From: 1}, nil); !a.Lacks || len(a.Records) > 0 {
+					t.Errorf("it gives a peer %+v", a)
+				}
+				if r.hasAsides(1); r.rebuilds.Load() != 1 {
+					t.Errorf("%d rebuilds have failed, want one", r.rebuilds.Load())
+				}
+				peer.start()
+				down.Store(false)
+				rest()
+				h.compare(r)
+				r.hasAsides(0)
+			})
+		}
+	}
+}
+
+// Entries were pruned before the node had a head for them.
+func TestUnsignedRecordsWaitForAHead(t *testing.T) {
+	for name, change := range map[string]func([]byte) []byte{"right": bytes.Clone, "wrong": otherWriter} {
+		inBubble(t, name, func(t *testing.T) {
+			r, peer := newRig(t), newRig(t)
+			h := prunedHistory(1, r, peer)
+			r.silent.Store(true)
+			down := r.asks(peer)
+			down.Store(true)
+			r.start()
+			peer.start()
+			h.add(r, peer)
+			r.prune(0)
+			r.stop()
+			r.edit(indexDir, numbered(recordKey, 70), change)
+			r.moveAside()
+			r.start()
+			r.servesNothing()
+			r.stop()
+			r.start()
+			r.servesNothing()
+			r.hasAsides(1)
+			down.Store(false)
+			rest()
+			h.compare(r)
+			r.hasAsides(0)
+			if refuted := r.rebuilds.Load() > 0; refuted != (name == "wrong") {
+				t.Errorf("the records are %s, and %d rebuilds have failed", name, r.rebuilds.Load())
+			}
+		})
+	}
+}
+
+// The last node with records gets no new head, and comes back late. It has even pruned blocks that it has not applied.
+func TestOneCopyOfTheRecordsIsEnough(t *testing.T) {
+	testnet.Bubble(t, func(t *testing.T) {
+		r, last := newRig(t), newRig(t)
+		h := prunedHistory(1, r, last)
+		must(t, os.RemoveAll(r.path(indexDir)))
+		last.moveAside()
+		last.silent.Store(true)
+		down := r.asks(last)
+		down.Store(true)
+		r.start()
+		h.add(r, last)
+		r.prune(0)
+		last.drop(last.config.Store.Height())
+		last.start()
+		last.servesNothing()
+		last.hasAsides(1)
+		down.Store(false)
+		rest()
+		h.compare(r)
+	})
+}
+
+// The empty index that replaces a lost one can get a signature too.
+func TestAnEarlierHeadDoesNotReplaceTheStoredOne(t *testing.T) {
+	testnet.Bubble(t, func(t *testing.T) {
+		r := newRig(t)
+		prunedHistory(1, r)
+		must(t, os.RemoveAll(r.path(indexDir)))
+		r.start()
+		_, _ = r.Answer(t.Context(), Request{}, nil)
+		if got := r.signedHeight(); got != 3 {
+			t.Errorf("the head is of block %d, want 3", got)
+		}
+	})
+}
+
+func TestAnEmptyLogDoesNotEndAnIndex(t *testing.T) {
+	testnet.Bubble(t, func(t *testing.T) {
+		old, r := newRig(t), newRig(t)
+		prunedHistory(1, old)
+		r.stop()
+		must(t, os.Rename(old.path(indexDir), r.path(indexDir)))
+		r.start()
+		_, err := r.proved("names/0")
+		must(t, err)
+		rest()
+		r.hasAsides(1)
+	})
+}
+
+func TestAnIndexOfRelease040(t *testing.T) {
+	inBubble(t, "damage is found without a read", func(t *testing.T) {
+		r := newRig(t)
+		h := prunedHistory(1, r)
+		r.edit(indexDir, progressKey, asOfRelease040)
+		r.edit(indexDir, nodeKey, deleted)
+		r.start()
+		rest()
+		h.compare(r)
+	})
+	inBubble(t, "its garbage has live nodes", func(t *testing.T) {
+		r, m, dice := newRig(t), model{}, rand.New(rand.NewPCG(1, 0))
+		r.silent.Store(true)
+		for range 20 {
+			m.write(dice, 10, r)
+		}
+		r.stop()
+		r.edit(indexDir, progressKey, asOfRelease040)
+		r.edit(indexDir, revivedKey, deleted)
+		r.silent.Store(false)
+		r.start()
+		rest()
+		r.grow()
+		if m.compare(r); r.rebuilds.Load() > 0 {
+			t.Error("an intact index was rebuilt")
+		}
+	})
+}
