@@ -188,7 +188,7 @@ func printStatus(out io.Writer, s api.Status) error {
 		fmt.Fprintf(w, "repaired\t%d records or files: check the disk\n", i.Repaired)
 	}
 	if t := s.Topics; t != nil && t.Trouble != "" {
-		fmt.Fprintf(w, "topics\tcomputed only up to block %d: %s\n", t.Height, text.Printable(t.Trouble))
+		fmt.Fprintf(w, "topics\tunavailable: %s\n", text.Printable(t.Trouble))
 	}
 	if s.Skew != 0 {
 		off := time.Duration(s.Skew * float64(time.Second)).Round(time.Second)

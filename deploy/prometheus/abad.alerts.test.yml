@@ -917,6 +917,26 @@ tests:
               summary: "a:1 has repaired disk corruption"
               description: "The store was damaged and has been repaired. The disk may be failing."
               runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadstorerepaired
+  # The first time is a short rebuild.
+  - interval: 1m
+    input_series:
+      - series: 'abad_topics_unavailable{job="abad",instance="a:1"}'
+        values: '1x3 0x5 1x20'
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: AbadTopicsUnavailable
+        exp_alerts: []
+      - eval_time: 20m
+        alertname: AbadTopicsUnavailable
+        exp_alerts:
+          - exp_labels:
+              severity: "critical"
+              job: "abad"
+              instance: "a:1"
+            exp_annotations:
+              summary: "a:1 has no topics"
+              description: "Its topics cannot be read or written, even if it is ready. abad status says why. Keep its data."
+              runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadtopicsunavailable
   # 0 is what a system says that does not know.
   - interval: 1m
     input_series:

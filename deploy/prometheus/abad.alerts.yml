@@ -319,6 +319,15 @@ groups:
           summary: "{{ $labels.instance }} has repaired disk corruption"
           description: "The store was damaged and has been repaired. The disk may be failing."
           runbook_url: '{{ or $externalLabels.abad_docs "file:///usr/share/doc/abad/docs" }}/runbook.md#abadstorerepaired'
+      - alert: AbadTopicsUnavailable
+        expr: abad_topics_unavailable > 0
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} has no topics"
+          description: "Its topics cannot be read or written, even if it is ready. abad status says why. Keep its data."
+          runbook_url: '{{ or $externalLabels.abad_docs "file:///usr/share/doc/abad/docs" }}/runbook.md#abadtopicsunavailable'
       - alert: AbadDiskSlow
         expr: histogram_quantile(0.99, sum by (job, instance, le) (rate(abad_journal_sync_seconds_bucket[5m]))) > 0.1
         for: 10m

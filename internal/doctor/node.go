@@ -87,7 +87,11 @@ func (e *examination) state() {
 			"it is not ready: %s", why)
 	}
 	if t := st.Topics; t != nil && t.Trouble != "" {
-		e.warn("topics", "use other nodes for topics meanwhile; the node keeps trying, and plain values are not affected", "they are computed only up to block %d: %s", t.Height, t.Trouble)
+		report := e.fail
+		if !st.Ready { // the finding above says how bad it is
+			report = e.warn
+		}
+		report("topics", "use other nodes for topics, and keep this node's data; see AbadTopicsUnavailable in docs/runbook.md", "they are unavailable: %s", t.Trouble)
 	}
 }
 

@@ -105,6 +105,7 @@ var (
 
 func (s scrape) readiness(st node.Status) {
 	s.put(ready, truth(st.Ready))
+	s.put(noTopics, truth(st.Topics != nil && st.Topics.Trouble != ""))
 	s.putCount(behind, st.Behind)
 	s.put(catchUpLeft, st.Left.Seconds())
 }

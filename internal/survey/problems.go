@@ -280,6 +280,9 @@ func (s *Survey) unwell(st api.Status) (list []Problem) {
 	if i := st.Integrity; i != nil && i.Corrupt > 0 {
 		say("has %d corrupt records, and no intact copy so far: blocks %v", i.Corrupt, i.Blocks[:min(len(i.Blocks), 10)])
 	}
+	if t := st.Topics; t != nil && t.Trouble != "" && st.Ready { // it still votes, so it is not one of the f
+		list = append(list, Problem{nil, fmt.Sprintf("%s has no topics: %s", s.Label(int(st.Node)), t.Trouble)})
+	}
 	if st.Height > st.Certified+MaxUncertified {
 		say("has %d blocks without a certificate", st.Height-st.Certified)
 	}
