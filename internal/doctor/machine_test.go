@@ -5,6 +5,8 @@ import (
 	"os"
 	"strings"
 	"testing"
+
+	"abad/api"
 )
 
 // Timing the disk leaves no file behind.
@@ -35,6 +37,15 @@ func TestExamineWithoutAHome(t *testing.T) {
 	}
 	if r.Count(Fail) != 1 {
 		t.Errorf("%d failures in\n%s", r.Count(Fail), out.String())
+	}
+}
+
+func TestAReadyNodeWithoutTopicsFails(t *testing.T) {
+	for trouble, want := range map[string]int{"": 0, "no records": 1} {
+		e := examination{status: api.Status{Ready: true, Topics: &api.TopicStatus{Trouble: trouble}}}
+		if e.state(); e.Count(Fail) != want {
+			t.Errorf("the trouble %q gives %d failures, want %d", trouble, e.Count(Fail), want)
+		}
 	}
 }
 
