@@ -134,6 +134,7 @@ var apart = []room{
 	{"site", ""},
 	{"app/apptest", "probe bft coin seal api app"},
 	{"server/apitest", "bft batch ledger api logstore node/mempool node server testnet topics"},
+	{"server/openapitest", ""},
 	{"statetest", ""},
 	{"tier", ""},
 	{"browser", "tier"},

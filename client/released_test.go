@@ -8,15 +8,11 @@ import (
 	"io"
 	"net/http"
 	"net/http/httptest"
-	"os"
 	"reflect"
 	"slices"
+	"strings"
 	"testing"
 	"time"
-
-	"github.com/pb33f/libopenapi"
-	validator "github.com/pb33f/libopenapi-validator"
-	"github.com/pb33f/libopenapi-validator/config"
 
 	"abad/api"
 	"abad/batch"
@@ -25,6 +21,7 @@ import (
 	"abad/coin"
 	"abad/internal/server"
 	"abad/internal/server/apitest"
+	"abad/internal/server/openapitest"
 	"abad/topic"
 )
 
@@ -47,7 +44,7 @@ func TestNodesOfReleases(t *testing.T) {
 	arguments := []any{
 		signer, entry, signed, api.TopicQuery{Topic: "info"}, api.TokenLists{},
 		t.Context(), []byte("value"), "info", client.NewID(), client.Position{Block: 1}, 1, uint64(1), time.Second, true, io.Discard,
-		new(coin.PublicKey), batch.Value{}, []string{"name"}, [][]byte{[]byte("a"), []byte("b")},
+		new(coin.PublicKey), batch.Value{}, []string{strings.Repeat("0", 80)}, [][]byte{[]byte("a"), []byte("b")},
 		[]batch.Value{{ID: client.NewID(), Payload: []byte("a")}, {ID: client.NewID(), Payload: []byte("b")}},
 	}
 	for release, missing := range unserved {
@@ -112,18 +109,7 @@ func failure(results []reflect.Value) error {
 
 // nodeOf refuses what a release's description of the API does not have. To all else it says that it is a teapot.
 func nodeOf(t *testing.T, release string) http.Handler {
-	description, err := os.ReadFile("../testdata/releases/" + release + "/openapi.json")
-	if err != nil {
-		t.Fatal(err)
-	}
-	doc, err := libopenapi.NewDocument(description)
-	if err != nil {
-		t.Fatal(err)
-	}
-	check, errs := validator.NewValidator(doc, config.WithoutSecurityValidation(), config.WithStrictMode())
-	if len(errs) > 0 {
-		t.Fatal(errs)
-	}
+	description := openapitest.Read(t, "../testdata/releases/"+release+"/openapi.json")
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.ContentLength < 0 { // a pipeline, whose client first waits for the answer
 			r.Body = http.NoBody
@@ -132,11 +118,18 @@ func nodeOf(t *testing.T, release string) http.Handler {
 		r.Header.Del(api.CodesHeader) // nodes ignore headers that they do not know
 		r.Header.Del(api.OwnIDHeader)
 		status, answer := http.StatusTeapot, api.Error{Error: "a teapot"}
-		if _, errs := check.ValidateHttpRequest(r); len(errs) > 0 {
-			status, answer.Error = http.StatusBadRequest, fmt.Sprintf("there is no parameter %q here", errs[0].ParameterName)
-			if errs[0].IsPathMissingError() {
-				status, answer.Error = http.StatusNotFound, fmt.Sprintf("nothing is at %q", r.URL.Path)
-			}
+		body, err := io.ReadAll(r.Body)
+		if err == nil {
+			err = description.CheckRequest(r, body)
+		}
+		var unknown *openapitest.UnknownParameterError
+		switch {
+		case errors.Is(err, openapitest.ErrNoPath):
+			status, answer.Error = http.StatusNotFound, fmt.Sprintf("nothing is at %q", r.URL.Path)
+		case errors.As(err, &unknown):
+			status, answer.Error = http.StatusBadRequest, fmt.Sprintf("there is no parameter %q here", unknown.Name)
+		case err != nil:
+			status, answer.Error = http.StatusBadRequest, err.Error()
 		}
 		w.WriteHeader(status)
 		json.NewEncoder(w).Encode(answer)

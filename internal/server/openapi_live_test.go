@@ -1,7 +1,6 @@
 package server_test
 
 import (
-	"bytes"
 	"context"
 	"encoding/base64"
 	"fmt"
@@ -13,7 +12,6 @@ import (
 	"testing"
 	"time"
 
-	validator "github.com/pb33f/libopenapi-validator"
 	"github.com/prometheus/client_golang/prometheus"
 
 	"abad/api"
@@ -22,6 +20,7 @@ import (
 	"abad/internal/node"
 	"abad/internal/server"
 	"abad/internal/server/apitest"
+	"abad/internal/server/openapitest"
 	"abad/topic"
 )
 
@@ -40,44 +39,24 @@ func fullConfig(n *node.Node) server.Config {
 	}
 }
 
-// closed changes a schema so that objects cannot have members that are not described.
-func closed(v any) {
-	switch v := v.(type) {
-	case object:
-		if _, isSchema := v["properties"].(object); isSchema && v["type"] == "object" {
-			v["additionalProperties"] = false
-		}
-		for _, child := range v {
-			closed(child)
-		}
-	case []any:
-		for _, child := range v {
-			closed(child)
-		}
-	}
-}
-
 // live sends requests to a running node and compares the answers with the description.
 type live struct {
 	*testing.T
 	url       string
-	check     validator.Validator
+	check     *openapitest.Description
 	succeeded []string // methods and paths
 }
 
 func (l *live) ask(method, path, body string, status int, headers ...string) []byte {
 	l.Helper()
-	request := func() *http.Request {
-		r, err := http.NewRequest(method, l.url+path, strings.NewReader(body))
-		if err != nil {
-			l.Fatal(err)
-		}
-		for i := 0; i < len(headers); i += 2 {
-			r.Header.Set(headers[i], headers[i+1])
-		}
-		return r
+	r, err := http.NewRequest(method, l.url+path, strings.NewReader(body))
+	if err != nil {
+		l.Fatal(err)
 	}
-	resp, err := http.DefaultClient.Do(request())
+	for i := 0; i < len(headers); i += 2 {
+		r.Header.Set(headers[i], headers[i+1])
+	}
+	resp, err := http.DefaultClient.Do(r)
 	if err != nil {
 		l.Fatal(err)
 	}
@@ -96,14 +75,8 @@ func (l *live) ask(method, path, body string, status int, headers ...string) []b
 	if status >= 400 && resp.Header.Get("Content-Type") == "application/json" {
 		checkCode(l, status, failure(l, data).Code)
 	}
-	resp.Body = io.NopCloser(bytes.NewReader(data))
-	if ok, errs := l.check.ValidateHttpResponse(request(), resp); !ok {
-		for _, e := range errs {
-			l.Errorf("%s %s: %d is not as described: %s: %s\n%.2000s", method, path, status, e.Message, e.Reason, data)
-			for _, se := range e.SchemaValidationErrors {
-				l.Errorf("  %s: %s", se.KeywordLocation, se.Reason)
-			}
-		}
+	if err := l.check.CheckResponse(resp, data); err != nil {
+		l.Errorf("%s %s: %d is not as described: %v\n%.2000s", method, path, status, err, data)
 	}
 	return data
 }
@@ -115,8 +88,7 @@ func TestDescriptionIsTrue(t *testing.T) {
 	conf.Tlog = runTlog(t, n)
 	url, _ := apitest.Serve(t, conf)
 	spec := readSpec(t)
-	closed(spec)
-	l := &live{T: t, url: url, check: load(t, spec)}
+	l := &live{T: t, url: url, check: openapitest.Read(t, specFile)}
 
 	receipt := decode[api.Receipt](t, l.ask("POST", "/v1/values", "hello", 200))
 	l.ask("POST", "/v1/values?wait=false", `{"text":"later"}`, 202, "Content-Type", "application/json")

@@ -13,11 +13,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/pb33f/libopenapi"
-	validator "github.com/pb33f/libopenapi-validator"
-	"github.com/pb33f/libopenapi-validator/config"
-
 	"abad/internal/server"
+	"abad/internal/server/openapitest"
 )
 
 const specFile = "openapi.json"
@@ -37,24 +34,6 @@ func readSpec(t testing.TB) object {
 	return spec
 }
 
-// load returns a validator for the description.
-func load(t testing.TB, spec object) validator.Validator {
-	t.Helper()
-	data, err := json.Marshal(spec)
-	if err != nil {
-		t.Fatal(err)
-	}
-	doc, err := libopenapi.NewDocument(data)
-	if err != nil {
-		t.Fatal(err)
-	}
-	v, errs := validator.NewValidator(doc, config.WithoutSecurityValidation())
-	if len(errs) > 0 {
-		t.Fatal(errs)
-	}
-	return v
-}
-
 // full returns a server with everything that a real node has.
 func full(t testing.TB) *server.Server {
 	t.Helper()
@@ -66,13 +45,8 @@ func full(t testing.TB) *server.Server {
 }
 
 func TestDescriptionIsOpenAPI(t *testing.T) {
-	if ok, errs := load(t, readSpec(t)).ValidateDocument(); !ok {
-		for _, err := range errs {
-			t.Errorf("%s: %s: %s", specFile, err.Message, err.Reason)
-			for _, e := range err.SchemaValidationErrors {
-				t.Errorf("  %s: %s", e.KeywordLocation, e.Reason)
-			}
-		}
+	if err := openapitest.Read(t, specFile).Validate(); err != nil {
+		t.Errorf("%s: %v", specFile, err)
 	}
 }
 
