@@ -1,4 +1,4 @@
-# make test is what the README promises. CONTRIBUTING.md says what the other checks need, and .ci/run calls all of them.
+# make test is what the README promises. CONTRIBUTING.md says what the other checks need, and which of them .ci/run calls.
 
 GO       ?= go
 HUNTTIME ?= 600
@@ -7,22 +7,31 @@ HUNTSEED ?= $(shell date +%s)000000
 # The Go of releases, also where the go command is told to keep to the installed one.
 TOOLCHAIN = GOTOOLCHAIN=$(shell sed -n 's/^toolchain //p' go.mod)
 
+# Everything is built as a release is, so that the program, the tests and the tools share one build cache. Debug
+# information and garbage collection take much of the compiler's time. A nested make finds the flags set already.
+BUILDFLAGS = -trimpath -gcflags=all=-dwarf=false '-toolexec=env GOGC=400'
+export GOFLAGS := $(filter-out $(BUILDFLAGS),$(shell $(GO) env GOFLAGS)) $(BUILDFLAGS)
+export CGO_ENABLED = 0
+
 # The advisories that make check knows, so that a commit passes or fails for good. make audit takes the newest.
 ADVISORIES = v0.0.0-20261105234957-e22db6528018
 
 # Many tests wait for other processes, so there are more test programs than processors. make lint has run vet.
-export JOBS ?= $(shell echo $$((1 + $$(getconf _NPROCESSORS_ONLN))))
-TESTFLAGS = -count=1 -vet=off -timeout 1h -p $(JOBS)
+JOBS ?= $(shell echo $$((1 + $$(getconf _NPROCESSORS_ONLN))))
+TESTFLAGS = -vet=off -timeout 2h -p $(JOBS) $(MORE)
+
+# Slow tests run other programs, whose sources the go command does not know.
+UNCACHED = -count=1 $(TESTFLAGS)
 
 # These start first, so that no processor waits for them at the end.
-LONGEST = ./internal/node ./cmd/abad
+LONGEST = ./internal/node ./cmd/abad ./internal/soak
 
 # What has goroutines, the longest first. The race detector makes tests several times as slow, and finds nothing in
 # protocols that are values, nor in daemons that a test builds and starts.
 CONCURRENT = ./internal/node . ./app ./bench ./client ./internal/beacons ./internal/doctor ./internal/follow ./internal/fresh ./internal/idindex ./internal/keygen ./internal/lab ./internal/logstore ./internal/logsync ./internal/member ./internal/metrics ./internal/node/attester ./internal/node/catchup ./internal/node/head ./internal/node/mempool ./internal/node/offline ./internal/node/outcomes ./internal/node/peers ./internal/node/rollback ./internal/node/signer ./internal/node/transfer ./internal/pace ./internal/proctest ./internal/repair ./internal/retry ./internal/server ./internal/survey ./internal/testnet ./internal/tiles ./internal/top ./internal/topics ./internal/transparency ./internal/unseal ./net ./store
 
 # The race detector needs cgo. What the tests themselves build is built as usual, and so is in the cache.
-RACE = -race -exec 'env CGO_ENABLED=$(shell $(GO) env CGO_ENABLED)'
+RACE = -race -exec 'env CGO_ENABLED=0'
 
 # With the race detector, signatures take five times as long. make race-slow has it in their library too.
 PLAIN_PAIRINGS = '-gcflags=github.com/consensys/...=-race=false -dwarf=false'
@@ -35,29 +44,29 @@ ONE_BY_ONE = TestModuleCanBeRenamed|TestOtherModulesCanUseIt|TestADeletedFile|Te
 COMMANDS      = ^Test(BlockedLogDoesNotStopTheNode|LocalOnBusyPorts|RealGenerals|SignalsToANode)$$|^TestScripts$$/^single$$
 SLOW_COMMANDS = ^Test(Bench|MembersComeAndGo)$$
 
-# What searches.
-HUNTED = $(sort $(dir $(shell grep -rlE --include='*_test.go' 'tier\.(Hunt|Seed)\b' .)))
+# The packages whose tests have a line that matches.
+having = $(sort $(dir $(shell grep -rlE --include='*_test.go' --exclude-dir=tools '$(1)' .)))
 
 # What is tested in a browser.
 BROWSER = ./internal/page ./internal/clientcases ./internal/sim/play/web ./examples/play ./examples/arena ./examples/poker/internal/deck ./internal/site
 
-.PHONY: advisories attack audit bench bench-full benchmarks browser build bundle check compare demo deploy hunt lint lint-tools module race race-slow reference release screenshots site test test-long test-slow
+.PHONY: advisories attack audit bench bench-full benchmarks browser build bundle check compare demo deploy env hunt lint lint-tools manifests module race race-slow reference release release-check screenshots site test test-release test-slow
 
 ## test: the quick tests of every package, the README and the quickstart. It installs nothing.
 test:
 	$(GO) test -parallel 4 $(TESTFLAGS) $(LONGEST) ./...
 
-## test-slow: the tests that take seconds, with the pages in Chromium. Here and below, IN="./DIR ..." chooses packages.
+## test-slow: also the slow tests, with the pages in Chromium. IN="./DIR ..." chooses packages.
 test-slow:
-	scripts/tests slow $(IN) | GO="$(GO)" scripts/browser scripts/run-tests -tags browser $(TESTFLAGS)
+	ABAD_TESTS=slow scripts/browser $(GO) test -tags browser $(UNCACHED) $(or $(IN),$(LONGEST) ./...)
 
-## test-long: the tests that take half a minute or more, like the planted bugs and the exhaustive searches
-test-long:
-	scripts/tests long $(IN) | GO="$(GO)" scripts/browser scripts/run-tests -tags browser $(TESTFLAGS)
+## test-release: the tests with nodes of older releases, with other projects' tools, and of whole games
+test-release:
+	ABAD_TESTS=release scripts/browser $(GO) test -tags browser $(UNCACHED) $(call having,tier\.Release.t)
 
 ## benchmarks: runs each benchmark once, to see that it works
 benchmarks:
-	scripts/tests benchmark $(IN) | GO="$(GO)" scripts/browser scripts/run-tests -tags browser $(TESTFLAGS) -benchtime 1x
+	scripts/browser $(GO) test -tags browser $(UNCACHED) -run '^$$' -bench . -benchtime 1x $(or $(IN),$(call having,^func Benchmark))
 
 ## check: what every change has to pass before anything slower is tried
 check: lint test
@@ -97,23 +106,23 @@ audit:
 
 ## browser: only the tests of the pages
 browser:
-	scripts/browser $(GO) test -tags browser $(TESTFLAGS) $(BROWSER)
+	ABAD_TESTS=all scripts/browser $(GO) test -tags browser $(UNCACHED) $(BROWSER)
 
 ## race: the quick tests of what has goroutines, under the race detector (needs a C compiler)
 race:
 	CGO_ENABLED=1 $(GO) test $(RACE) $(PLAIN_PAIRINGS) $(TESTFLAGS) $(CONCURRENT)
 	CGO_ENABLED=1 $(GO) test $(RACE) $(PLAIN_PAIRINGS) $(TESTFLAGS) -run '$(COMMANDS)' ./cmd/abad
 
-## race-slow: their slow and long tests too
+## race-slow: their slow tests too
 race-slow:
-	scripts/tests all $(CONCURRENT) | CGO_ENABLED=1 GO="$(GO)" scripts/run-tests $(RACE) $(TESTFLAGS) -skip '^($(ONE_BY_ONE))$$'
+	ABAD_TESTS=slow CGO_ENABLED=1 $(GO) test $(RACE) $(TESTFLAGS) -skip '^($(ONE_BY_ONE))$$' $(CONCURRENT)
 	CGO_ENABLED=1 $(GO) test $(RACE) $(TESTFLAGS) -run '$(SLOW_COMMANDS)' ./cmd/abad
 
-## hunt: all slow and long tests, the largest searches, and then new seeds of the simulator, trials of real
+## hunt: the largest searches, new seeds of the simulator, trials of real
 ## daemons, and fuzz targets, each of these for HUNTTIME seconds
-hunt: test-slow test-long
+hunt:
 	$(GO) run ./cmd/abad sim --seed $(HUNTSEED) --for $(HUNTTIME)s
-	scripts/tests all $(HUNTED) | ABAD_HUNT=$(HUNTTIME)s ABAD_HUNT_SEED=$(HUNTSEED) GO="$(GO)" scripts/run-tests -v $(TESTFLAGS) -timeout 12h
+	ABAD_TESTS=slow ABAD_HUNT=$(HUNTTIME)s ABAD_HUNT_SEED=$(HUNTSEED) $(GO) test -v $(UNCACHED) -timeout 12h $(call having,tier\.Hunt|tier\.Seed)
 	GO="$(GO)" scripts/fuzz $(HUNTTIME)
 
 ## bench: throughput and latency on this machine, about a minute of measuring
@@ -148,6 +157,14 @@ release:
 	rm -rf dist
 	$(TOOLCHAIN) scripts/release dist
 
+## release-check: what a release has to pass besides .ci/run. Like that, it installs its tools, as root.
+release-check:
+	.ci/run release
+
+## manifests: checks that the program is static, and that the chart and the units are well formed
+manifests: build
+	.ci/manifests bin/abad
+
 ## deploy: checks the chart, the unit, the packages, and that a release is reproducible
 deploy:
 	.ci/deploy
@@ -168,6 +185,10 @@ site:
 ## screenshots: the pictures in docs, from real clusters
 screenshots:
 	scripts/screenshots
+
+## env: prints the build flags for a shell, so that its go commands share the build cache: eval "$(make -s env)"
+env:
+	@echo "export GOFLAGS=\"$$GOFLAGS\" CGO_ENABLED=$$CGO_ENABLED"
 
 build:
 	$(GO) build -o bin/abad ./cmd/abad

@@ -7,7 +7,6 @@ import (
 	"go/token"
 	"io/fs"
 	"os"
-	"os/exec"
 	"path"
 	"regexp"
 	"slices"
@@ -79,16 +78,8 @@ func readFile(t *testing.T, name string) string {
 	return string(data)
 }
 
-// Every test, benchmark and fuzz target is run by a target that CI calls.
+// Every test, benchmark and fuzz target is run by a target that CI or make release-check calls.
 func TestEveryCheckIsInATarget(t *testing.T) {
-	listed := map[string][]string{}
-	for _, kind := range []string{"slow", "long", "benchmark", "fuzz"} {
-		out, err := exec.Command("scripts/tests", kind).Output()
-		if err != nil {
-			t.Fatalf("scripts/tests %s: %v", kind, err)
-		}
-		listed[kind] = strings.Split(string(out), "\n")
-	}
 	check, skip := regexp.MustCompile(`^(Test|Example|Benchmark|Fuzz)`), regexp.MustCompile(`\.Skip(f|Now)?$|^testing\.Short$`)
 	checks := 0
 	for _, s := range sources(t) {
@@ -100,29 +91,16 @@ func TestEveryCheckIsInATarget(t *testing.T) {
 			if slices.ContainsFunc(called, skip.MatchString) {
 				t.Errorf("%s skips a test: use tier.Slow or tier.Lacks, so that CI runs it", s)
 			}
-			long := slices.Contains(called, "tier.Long")
-			slow := long || slices.Contains(called, "tier.Slow")
 			f, ok := d.(*ast.FuncDecl)
 			if !ok || f.Recv != nil || !check.MatchString(f.Name.Name) || f.Name.Name == "TestMain" {
-				if slow {
-					t.Errorf("%s calls tier.Slow outside of a test, where make test-slow does not find it", s)
-				}
 				continue
 			}
 			checks++
-			if s.dir == "./tools/compare" && !slow && strings.HasPrefix(f.Name.Name, "Test") {
+			if s.dir == "./tools/compare" && strings.HasPrefix(f.Name.Name, "Test") {
 				continue // a module of its own, which .ci/compare tests
 			}
 			if !s.builtInCI(t, "browser") {
 				t.Errorf("%s: no target compiles %s", s, f.Name)
-			}
-			kind := strings.ToLower(check.FindString(f.Name.Name))
-			for kind, needed := range map[string]bool{
-				"slow": kind != "benchmark" && !long && (slow || !s.builtInCI(t)), "long": long, "benchmark": kind == "benchmark", "fuzz": kind == "fuzz",
-			} {
-				if needed && !slices.Contains(listed[kind], s.dir+" "+f.Name.Name) {
-					t.Errorf("%s: scripts/tests %s does not find %s", s, kind, f.Name)
-				}
 			}
 		}
 	}
@@ -130,9 +108,12 @@ func TestEveryCheckIsInATarget(t *testing.T) {
 		t.Errorf("only %d checks were found", checks)
 	}
 	for file, lines := range map[string][]string{
-		".ci/run":     {"test) make test", "every_commit=(lint advisories test test-slow race demo)", "make test-long", "make benchmarks", "scripts/fuzz"},
+		".ci/run": {
+			"test) make test", "tests=(test test-slow race)", "linters=(lint lint-tools advisories manifests)",
+			"release=(deploy test-release rehearsal clients compare benchmarks)", "step race-slow",
+		},
 		".ci/compare": {"-C tools/compare test"},
-		"Makefile":    {"$(LONGEST) ./...", "scripts/tests slow", "scripts/tests long", "scripts/tests benchmark"},
+		"Makefile":    {"$(LONGEST) ./...", "$(or $(IN),$(LONGEST) ./...)", "ABAD_TESTS=slow scripts/browser", "ABAD_TESTS=release", "-bench .", "scripts/fuzz"},
 	} {
 		for _, line := range lines {
 			if !regexp.MustCompile(`(?m)^[^#]*` + regexp.QuoteMeta(line) + `( |$)`).MatchString(readFile(t, file)) {

@@ -17,7 +17,7 @@ import (
 )
 
 func TestHostileProofsNeedBoundedMemory(t *testing.T) {
-	tier.Long(t)
+	tier.Slow(t)
 	const (
 		goAllocates = 256 << 20 // in all, so more than it holds at a time
 		nodeHeapMiB = 160       // the driver's copies of the document take 45 MiB of that

@@ -67,7 +67,7 @@ func TestVectorsInJavaScript(t *testing.T) {
 }
 
 func TestCheckersAgreeOnChanges(t *testing.T) {
-	tier.Long(t)
+	tier.Slow(t)
 	const changes = 10_000
 	good := slices.DeleteFunc(readVectors(t), func(v vector) bool { return v.Step != "" || strings.HasPrefix(v.Name, "made up") })
 	seed := tier.Seed(t, 1)

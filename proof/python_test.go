@@ -14,7 +14,7 @@ import (
 )
 
 func TestVectorsAndChangesInPython(t *testing.T) {
-	tier.Long(t)
+	tier.Slow(t)
 	needProgram(t, "micromamba")
 	// The library opens no sealed values, but proves them like others.
 	unopened := func(vectors []vector) []vector {

@@ -83,7 +83,7 @@ func (v vector) provedRecords() string {
 }
 
 func TestTopicCheckersAgreeOnChanges(t *testing.T) {
-	tier.Long(t)
+	tier.Slow(t)
 	const ofPages, ofMessages = 500, 200
 	good := slices.DeleteFunc(frozenTopics(t), func(v vector) bool { return v.Step != "" || strings.Contains(v.Name, "Ed25519") })
 	seed := tier.Seed(t, 1)

@@ -41,7 +41,7 @@ func (q quint) validate(t *testing.T, nodes int, recorded string) (string, error
 
 // What correct nodes of the simulator store and send, across restarts, is what the specification allows.
 func TestHistories(t *testing.T) {
-	tier.Long(t)
+	tier.Slow(t)
 	q := install(t)
 	t.Run("types", func(t *testing.T) {
 		q.write(t, specFile, readFile(t, specFile))

@@ -141,7 +141,7 @@ func TestPlantsFit(t *testing.T) {
 
 // With any of these changes in the code, the kept or the frozen traces fail.
 func TestDriftIsNoticed(t *testing.T) {
-	tier.Long(t)
+	tier.Slow(t)
 	for i, p := range slices.Concat(drifts, frozenDrifts) {
 		t.Run(p.name, func(t *testing.T) {
 			test := "^TestKeptTraces$"

@@ -109,7 +109,7 @@ func spread(seed uint64) uint64 { return seed * 0x9e3779b97f4a7c15 }
 
 // The invariants hold in new samples of the specification, and the real code does the same in each step.
 func TestSamples(t *testing.T) {
-	tier.Long(t)
+	tier.Slow(t)
 	q := install(t)
 	if *update {
 		keep(t, q)

@@ -121,7 +121,7 @@ func TestRunningOutOfRoom(t *testing.T) {
 
 // A conversion survives a disk that is full from any of its steps on.
 func TestConvertOnAFullDisk(t *testing.T) {
-	tier.Long(t)
+	tier.Slow(t)
 	disk := ownDisk(t, "size=1g")
 	if disk == "" {
 		return

@@ -3,6 +3,7 @@ package main
 import (
 	"bytes"
 	"fmt"
+	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -36,12 +37,12 @@ const installPython = `"$SOURCE/scripts/python" install venv`
 
 var pages = map[string]page{
 	"README.md": {change: []string{
-		"go build -o bin/abad", `go build -C "$SOURCE" -o "$PWD/bin/abad"`,
+		"make build", `go build -C "$SOURCE" -o "$PWD/bin/abad" ./cmd/abad`, // outside the tree
 		`cd "$(mktemp -d)"`, "abad init --dir cluster", // on free ports
 		"abad sim play", "serves abad sim play --port 0",
 	}},
 	"docs/quickstart.md": {change: []string{
-		"go build -o bin/abad ./cmd/abad", `mkdir bin; ln -s "$(command -v abad)" bin`, // README.md builds it
+		"make build", `mkdir bin; ln -s "$(command -v abad)" bin`, // README.md builds it
 		"~/abad-tour", "abad-tour",
 		"\nabad status --cluster cluster\n", "\nexits 1 abad status --cluster cluster\n",
 		"pgrep -f 'start --home cluster/node2'", // finds those of other tests too
@@ -205,10 +206,10 @@ var elsewhere = map[string]string{
 	"go mod edit":        "TestOtherModulesCanUseIt",
 	"go mod tidy":        "TestOtherModulesCanUseIt",
 	"go test":            "make test",
-	"make demo":          ".ci/run",
+	"make demo":          "testdata/script/demo.txtar",
 	"make test":          ".ci/run",
 	"make test-slow":     ".ci/run",
-	"make hunt":          ".ci/hunt, for a moment",
+	"make hunt":          "a person; CI runs the same tests with fixed seeds",
 	"make site":          "TestSite in internal/sim/play/web",
 	"abad status --api https://node0.example.org:7500": "a second machine; testdata/script/token.txtar does it on one",
 }
@@ -216,16 +217,25 @@ var elsewhere = map[string]string{
 // firstPages are those with which a newcomer begins.
 var firstPages = []string{"README.md", "docs/quickstart.md"}
 
-func TestFirstPages(t *testing.T) { testPages(t, true, "bash", "curl") }
+func TestFirstPages(t *testing.T) { testPages(t, firstPages, "bash", "curl") }
 
 func TestDocs(t *testing.T) {
 	tier.Slow(t)
-	testPages(t, false, "bash", "curl", "python3", "micromamba", "ssh-keygen")
+	others := slices.DeleteFunc(slices.Collect(maps.Keys(docs(t))), func(name string) bool { return slices.Contains(firstPages, name) || name == tesseraPage })
+	testPages(t, others, "bash", "curl", "python3", "micromamba", "ssh-keygen")
 }
 
-// testPages sees that every command in the first pages, or in all others, does what its page says. The commands of a
+// tesseraPage builds the tools of other projects.
+const tesseraPage = "docs/transparency.md"
+
+func TestPageWithTessera(t *testing.T) {
+	tier.Release(t)
+	testPages(t, []string{tesseraPage}, "bash", "curl", "python3")
+}
+
+// testPages sees that every command in these pages does what its page says. The commands of a
 // page run in one shell, in their order.
-func testPages(t *testing.T, first bool, tools ...string) {
+func testPages(t *testing.T, names []string, tools ...string) {
 	t.Parallel()
 	for _, tool := range tools {
 		if _, err := exec.LookPath(tool); err != nil {
@@ -250,7 +260,7 @@ func testPages(t *testing.T, first bool, tools ...string) {
 				steps = append(steps, s)
 			}
 		}
-		if len(steps) > 0 && slices.Contains(firstPages, name) == first {
+		if len(steps) > 0 && slices.Contains(names, name) {
 			t.Run(name, func(t *testing.T) {
 				t.Parallel()
 				runPage(t, pages[name], steps, shown)

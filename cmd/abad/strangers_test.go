@@ -20,7 +20,7 @@ import (
 // Programs of others read and cosign the transparency log. They are in a module of their own, and share no code with it
 // but golang.org/x/mod.
 func TestStrangers(t *testing.T) {
-	tier.Long(t)
+	tier.Release(t)
 	t.Parallel()
 	bin := t.TempDir()
 	if out, err := exec.Command("go", "build", "-C", "../../tools/tlog", "-ldflags", "-s -w", "-o", bin, "./reader", "./witness", "tool").CombinedOutput(); err != nil {

@@ -73,7 +73,7 @@ func TestAuction(t *testing.T) {
 
 // The cluster gets a new key while a lot has a bid. That bid stays shut, its deposit comes back, and the lot is sold in a second round.
 func TestAuctionWithANewKey(t *testing.T) {
-	tier.Long(t)
+	tier.Release(t)
 	t.Parallel()
 	dir := t.TempDir()
 	hosts := abadPlay(t, "TMPDIR="+dir)

@@ -32,7 +32,7 @@ func caught(p *browser.Tab) {
 
 // Everybody plays at host 0, which lies in all ways. Each game goes as it would without that.
 func TestGamesWithALiar(t *testing.T) {
-	tier.Long(t)
+	tier.Release(t)
 	t.Parallel()
 	hosts := abadPlay(t)
 	start := browser.Open(t, hosts[1])
@@ -216,7 +216,7 @@ const liarFirst = `const real = window.fetch, answers = new Map();
 
 // TestModules uses the modules as a page does.
 func TestModules(t *testing.T) {
-	tier.Long(t)
+	tier.Slow(t)
 	t.Parallel()
 	hosts := abadPlay(t)
 	added := 0 // ones, so far

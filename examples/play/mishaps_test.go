@@ -15,7 +15,7 @@ import (
 
 // TestMishaps does to one cluster what people do, and looks at what the pages say of it.
 func TestMishaps(t *testing.T) {
-	tier.Long(t)
+	tier.Release(t)
 	t.Parallel()
 	hosts := abadPlay(t)
 	t.Run("clock", func(t *testing.T) { clockWasAhead(t, hosts) })

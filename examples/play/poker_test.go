@@ -162,7 +162,7 @@ func countChips(t *testing.T, node string) func(*browser.Tab) {
 // Ann, Bob and Cid play at three hosts. Machine 0 is killed, and Cid's host computes wrongly. He closes his tab after the deal, and the
 // others play to the showdown with his part of the board.
 func TestPoker(t *testing.T) {
-	tier.Long(t)
+	tier.Slow(t)
 	t.Parallel()
 	hosts := abadPlay(t)
 	counted := countChips(t, siteOf(t, hosts).Nodes[1])
@@ -197,7 +197,7 @@ func TestPoker(t *testing.T) {
 
 // Bob goes all in and closes his tab. His cards are shown all the same. Ann reloads her page, and has the same cards.
 func TestPokerAllIn(t *testing.T) {
-	tier.Long(t)
+	tier.Release(t)
 	t.Parallel()
 	hosts := abadPlay(t)
 	ann := browser.Open(t, hosts[0]+"/poker/")
@@ -223,7 +223,7 @@ func TestPokerAllIn(t *testing.T) {
 
 // Ann's envelopes are bad. The hosts open her escrow, Bob's browser checks the cards that come of it, and the others play to the showdown.
 func TestPokerEscrow(t *testing.T) {
-	tier.Long(t)
+	tier.Release(t)
 	t.Parallel()
 	hosts := abadPlay(t)
 	ann := browser.Open(t, hosts[0]+"/poker/")
@@ -241,7 +241,7 @@ func TestPokerEscrow(t *testing.T) {
 
 // Each button cheats, and is caught.
 func TestPokerCheats(t *testing.T) {
-	tier.Long(t)
+	tier.Release(t)
 	t.Parallel()
 	hosts := abadPlay(t)
 	p := browser.Open(t, hosts[0]+"/poker/")
@@ -287,7 +287,7 @@ func TestPokerCheats(t *testing.T) {
 
 // Hosts that all lie cannot make a browser unlock its player's cards: not with a forged deck, not with a second one, and not by asking.
 func TestPokerAgainstAllHosts(t *testing.T) {
-	tier.Long(t)
+	tier.Release(t)
 	t.Parallel()
 	p := browser.Open(t, abadPlay(t)[0]+"/poker/hand.js")
 	run(p, `const H = await import("/poker/hand.js"), { Player } = await import("/poker/player.js"), { Application } = await import("/web/live.js");
@@ -318,7 +318,7 @@ func TestPokerAgainstAllHosts(t *testing.T) {
 
 // Somebody plays a hand with five robots. In the next he is caught, and they go on without him.
 func TestPokerTable(t *testing.T) {
-	tier.Long(t)
+	tier.Release(t)
 	t.Parallel()
 	p := browser.Open(t, abadPlay(t)[0]+"/poker/")
 	openTable(p, unhurried)

@@ -51,7 +51,7 @@ func TestCheatsBeforeTheDeal(t *testing.T) {
 
 // Who is silent has the time of the table. Who says that he leaves holds up nobody even for that long.
 func TestSilence(t *testing.T) {
-	tier.Long(t)
+	tier.Slow(t)
 	t.Parallel()
 	for step, want := range map[string][2]string{
 		keying:    {"hand 2 key: ann 1000, bob 980 silent, cid 1000", "hand 2 key: ann 1000, cid 1000"},

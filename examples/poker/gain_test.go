@@ -216,7 +216,7 @@ func (f *referee) play() {
 // Any number of accomplices, with any stacks, do anything at any step. Each player ends with the chips that they would have if the faulty had
 // folded there, and the board is the one that was dealt. So a fault gets nobody a chip that the rules would not give without one.
 func TestNobodyGainsByAFault(t *testing.T) {
-	tier.Long(t)
+	tier.Slow(t)
 	t.Parallel()
 	seen := map[string]int{}
 	for seed := range uint64(56) {

@@ -46,7 +46,7 @@ func TestAHand(t *testing.T) {
 }
 
 func TestBets(t *testing.T) {
-	tier.Long(t)
+	tier.Slow(t)
 	t.Parallel()
 	for _, test := range []struct{ name, players, moves, want string }{
 		{"the blinds", "ann bob cid", "cid:fold ann:fold", "over: ann 990, bob 1010, cid 1000"},
@@ -212,7 +212,7 @@ func TestTableInUse(t *testing.T) {
 
 // Honest players, cheats and strangers send commands in any order, to hosts that crash.
 func TestSameEverywhere(t *testing.T) {
-	tier.Long(t)
+	tier.Slow(t)
 	t.Parallel()
 	s, users := newScene(), []string{"ann", "bob", "cid", "dot"}
 	var todo []int

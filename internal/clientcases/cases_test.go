@@ -49,7 +49,7 @@ var events = []struct {
 }{{"TLS and tokens", secured}, {"kill", kill}, {"pruned", pruned}, {"new key", newKey}}
 
 func TestLibraries(t *testing.T) {
-	tier.Long(t)
+	tier.Slow(t)
 	need(t, "ssh-keygen")
 	var drivers []*driver
 	for _, name := range slices.Sorted(maps.Keys(installers)) {

@@ -24,7 +24,7 @@ func installPython(t *testing.T) library {
 }
 
 func TestPythonLibrary(t *testing.T) {
-	tier.Long(t)
+	tier.Slow(t)
 	proctest.Output(t, installPython(t).program("../../python/tests", `import sys, unittest
 sys.dont_write_bytecode = True
 unittest.main(None, argv=["unittest", "discover"])`))

@@ -277,7 +277,7 @@ func watch(net *network, members []*member) func() error {
 // All correct members get the same key, and each gets its row, whatever up to f others do. With
 // ABAD_HUNT it tries new seeds for that long, or those from ABAD_HUNT_SEED on.
 func TestFoundings(t *testing.T) {
-	tier.Long(t)
+	tier.Slow(t)
 	first, runs, end := tier.Seed(t, 0), uint64(300), time.Now().Add(tier.Hunt(t))
 	seed := first
 	for ; seed-first < runs || time.Now().Before(end); seed++ {

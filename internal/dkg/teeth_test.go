@@ -21,7 +21,7 @@ func plant(name, file, old, changed string) mutants.Bug {
 
 // The simulated foundings find each of these bugs.
 func TestPlantedBugsAreFound(t *testing.T) {
-	tier.Long(t)
+	tier.Slow(t)
 	bugs := []mutants.Bug{
 		plant("echo-without-row", settleFile, "err != nil || !d.commitments.Fits(m.cfg.Self, row)", "err != nil"),
 		plant("row-of-another-dealing", dkgFile, "accepted: d.accepted, vouched: true}", "accepted: d.accepted, vouched: true, row: d.row, checked: true}"),

@@ -181,7 +181,7 @@ func reopen(t *testing.T, homes []string) (era uint64) {
 
 // A single node stops at every moment. So do larger clusters in a hunt, which takes many minutes; otherwise they skip some.
 func TestStopAtEveryMoment(t *testing.T) {
-	tier.Long(t)
+	tier.Slow(t)
 	for name, next := range map[string]func(*testing.T, []string) uint64{"change": renew, "keep the key": reshare, "reopen": reopen} {
 		for _, c := range []struct{ nodes, doomed, step int }{{1, 1, 1}, {3, 3, 11}, {4, 1, 7}} {
 			t.Run(fmt.Sprintf("%s/%d of %d", name, c.doomed, c.nodes), func(t *testing.T) {
@@ -201,7 +201,7 @@ func TestStopAtEveryMoment(t *testing.T) {
 }
 
 func TestStopAtEveryMomentOfAFounding(t *testing.T) {
-	tier.Long(t)
+	tier.Slow(t)
 	t.Parallel()
 	for moment := 1; ; moment++ {
 		first, err := freeport.Reserve(2)

@@ -113,7 +113,7 @@ func TestMovingFreeze(t *testing.T) {
 }
 
 func TestMovingFaults(t *testing.T) {
-	tier.Long(t)
+	tier.Slow(t)
 	for _, how := range []absence{frozen, cutOff, restarted} {
 		for _, m := range []moving{
 			{nodes: 4, delay: 2 * time.Millisecond, period: 300, values: 60, size: 250},
@@ -131,7 +131,7 @@ func TestMovingFaults(t *testing.T) {
 
 // The next node goes while it makes a link to the one that has just come back, at each step of the handshake.
 func TestMovingDuringHandshakes(t *testing.T) {
-	tier.Long(t)
+	tier.Slow(t)
 	for _, how := range []absence{cutOff, restarted} {
 		for lag := 1; lag <= 6; lag++ {
 			moving{nodes: 4, how: how, delay: 2 * time.Millisecond, period: 150, values: 5, size: 250, lag: lag}.check(t)
@@ -141,7 +141,7 @@ func TestMovingDuringHandshakes(t *testing.T) {
 
 // The others do not wait while a returning node fetches what it has missed, however much that is.
 func TestAReturningNodeVotesAtOnce(t *testing.T) {
-	tier.Long(t)
+	tier.Slow(t)
 	for how, most := range map[absence]float64{frozen: 18, cutOff: 18, restarted: 21} {
 		m := moving{nodes: 4, how: how, delay: 50 * time.Millisecond, period: 100, values: 150, size: 12_000}
 		t.Run(m.String(), func(t *testing.T) {

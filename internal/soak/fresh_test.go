@@ -12,7 +12,7 @@ import (
 
 // Fresh reads fail until n-f nodes know them, and work from then on.
 func TestFreshReadsDuringAnUpgrade(t *testing.T) {
-	tier.Long(t)
+	tier.Release(t)
 	t.Parallel()
 	m := newMixed(t, releases[slices.IndexFunc(releases, func(r release) bool { return r.commit == "34f4a9c" })])
 	m.startAll()

@@ -32,7 +32,7 @@ func TestHistoriesOfFourNodes(t *testing.T) {
 }
 
 func TestHistoriesOfSevenNodes(t *testing.T) {
-	tier.Long(t)
+	tier.Slow(t)
 	histories(t, 7, []uint64{1777}, []string{refusedTurns, liarsUpgrade, acceptedValues, "twins", "rot"})
 }
 

@@ -1,7 +1,7 @@
 // Package tier says when a test runs, and how far it goes. It is the only way to skip a test.
 //
-//   - make test runs every test that does not call [Slow] or [Long].
-//   - make test-slow runs those that call [Slow], and make test-long those that call [Long].
+//   - make test runs every test that does not call [Slow] or [Release].
+//   - make test-slow adds those that call [Slow], and make release-check those that call [Release].
 //   - make hunt lets open-ended searches go on with new seeds: see [Hunt].
 package tier
 
@@ -13,16 +13,24 @@ import (
 	"time"
 )
 
-// Slow puts a test into the slow tier. It must be the test's first statement, where scripts/tests looks for it.
-// Such a test runs only if -run selects it.
-func Slow(t testing.TB) {
-	if flag.Lookup("test.run").Value.String() == "" {
-		t.Skip("make test-slow or make test-long runs this test, and so does -run")
+// Slow marks a test that costs more than half a second. CI runs it for every commit.
+func Slow(t testing.TB) { only(t, "slow", "make test-slow") }
+
+// Release marks a test of older releases' nodes, of other projects' tools, or of a whole game in browsers.
+func Release(t testing.TB) { only(t, "release", "make release-check") }
+
+// only skips a test unless ABAD_TESTS is its tier or "all". Without that variable, -run selects from all tiers.
+func only(t testing.TB, tier, target string) {
+	switch chosen := os.Getenv("ABAD_TESTS"); chosen {
+	case tier, "all":
+	case "", "slow", "release":
+		if chosen != "" || flag.Lookup("test.run").Value.String() == "" {
+			t.Skipf("%s runs this test, and so does -run", target)
+		}
+	default:
+		t.Fatalf("ABAD_TESTS is %q, want slow, release or all", chosen)
 	}
 }
-
-// Long is [Slow] for a test that takes half a minute or more. CI runs it when something that it depends on has changed.
-func Long(t testing.TB) { Slow(t) }
 
 // Lacks skips a test for which this machine lacks something. In CI the test fails.
 func Lacks(t testing.TB, what string) {

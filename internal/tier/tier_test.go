@@ -1,6 +1,9 @@
 package tier
 
-import "testing"
+import (
+	"fmt"
+	"testing"
+)
 
 // outcome records how a test would end.
 type outcome struct {
@@ -17,6 +20,18 @@ func TestWhatIsLackingFailsInCI(t *testing.T) {
 		o := &outcome{TB: t}
 		if Lacks(o, "a tool"); len(o.said) == 0 || o.said[0] != want {
 			t.Errorf("CI=%s: %v, want %s", ci, o.said, want)
+		}
+	}
+}
+
+func TestTheVariableChoosesATier(t *testing.T) {
+	for chosen, want := range map[string]string{"slow": "[] [skipped]", "release": "[skipped] []", "all": "[] []", "long": "[fails] [fails]"} {
+		t.Setenv("ABAD_TESTS", chosen)
+		slow, release := &outcome{TB: t}, &outcome{TB: t}
+		Slow(slow)
+		Release(release)
+		if got := fmt.Sprint(slow.said, release.said); got != want {
+			t.Errorf("ABAD_TESTS=%s: %s, want %s", chosen, got, want)
 		}
 	}
 }

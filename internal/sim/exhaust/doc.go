@@ -156,7 +156,7 @@
 //
 // That group also has broadcast,late, and the three rounds with decide, under version 3.
 //
-// make test runs the first group. make test-long runs the second, and finds all planted bugs.
+// make test runs the first group. make test-slow runs the second, and finds all planted bugs.
 // make hunt runs all three. So does
 //
 //	ABAD_HUNT=1s go test ./internal/sim/exhaust -v -timeout 2h -run .

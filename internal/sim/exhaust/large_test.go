@@ -44,7 +44,7 @@ func version3(models ...slotModel) []large {
 
 // The largest searches run in a hunt only. To run one of those by its name, set ABAD_HUNT=1s.
 func TestLargeSearches(t *testing.T) {
-	tier.Long(t)
+	tier.Slow(t)
 	list := slices.Concat(
 		slots(
 			slotModel{proposer: slotFaulty, round: noRound, headers: 2, retrieval: true},

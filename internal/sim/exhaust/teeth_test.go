@@ -130,7 +130,7 @@ var plantedBugs = []planted{
 }
 
 func TestSearchFindsWhatADefenceKeepsOut(t *testing.T) {
-	tier.Long(t)
+	tier.Slow(t)
 	for _, bug := range plantedBugs {
 		t.Run(bug.name, bug.find)
 	}

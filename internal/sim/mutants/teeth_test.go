@@ -48,7 +48,7 @@ func hunt(t *testing.T, h Hunter, b Bug, first uint64, seeds int) found.Found {
 
 // Every planted bug is found, by a seed that passes without it. The seed in the README only saves the search.
 func TestTeeth(t *testing.T) {
-	tier.Long(t)
+	tier.Slow(t)
 	readme, err := os.ReadFile("README.md")
 	if err != nil {
 		t.Fatal(err)

@@ -183,7 +183,7 @@ func playScripts(t *testing.T, home string, wanted []string) {
 }
 
 func TestEveryLevel(t *testing.T) {
-	tier.Long(t)
+	tier.Release(t)
 	t.Parallel()
 	playScripts(t, serve(t), play.Names())
 }
@@ -370,7 +370,7 @@ func TestProblems(t *testing.T) {
 
 // The pictures show each kind of page at 1440 and 390 pixels, in light and in dark.
 func TestLooks(t *testing.T) {
-	tier.Long(t)
+	tier.Release(t)
 	t.Parallel()
 	home := serve(t)
 	for _, c := range []struct{ name, level, moves string }{

@@ -1,0 +1,28 @@
+package testnet
+
+import (
+	"os"
+	"runtime/debug"
+	"testing"
+
+	"abad/internal/system"
+)
+
+const (
+	memoryDir = "/dev/shm"
+	// memoryRoom leaves out containers, whose tmpfs is tiny. A node halts on a disk that is nearly full.
+	memoryRoom = 4 << 30
+)
+
+// Main is the TestMain of a package that opens many stores in its own process, and does not test the disk. It collects
+// garbage less often, and keeps temporary files in memory if there is room.
+func Main(m *testing.M) {
+	debug.SetGCPercent(400)
+	if free, err := system.FreeSpace(memoryDir); err == nil && free >= memoryRoom {
+		if dir, err := os.MkdirTemp(memoryDir, "abad-test-"); err == nil {
+			defer os.RemoveAll(dir)
+			os.Setenv("TMPDIR", dir)
+		}
+	}
+	m.Run()
+}
