@@ -6,12 +6,14 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"sync"
 	"time"
 
 	"abad/api"
 	"abad/batch"
 	"abad/internal/logstore"
 	"abad/internal/pace"
+	"abad/store"
 	"abad/topic"
 )
 
@@ -32,6 +34,8 @@ type applier struct {
 	flushed time.Time
 	start   checkpoint // as stored when the state was opened
 	aside   bool       // there is an index that was set aside
+
+	asideRecords func() uint64 // of the longest one
 }
 
 // resume finds out up to which block the state has the entries.
@@ -56,19 +60,27 @@ func (a *applier) resume(ctx context.Context, saved checkpoint) error {
 	}
 	a.skipPlain()
 	st.Height, a.aside = max(st.Height, min(a.lastWithout(), db.Height())), len(asides(a.conf.Dir)) > 0
+	a.asideRecords = sync.OnceValue(func() (most uint64) {
+		for _, path := range asides(a.conf.Dir) {
+			most = max(most, countRecords(path))
+		}
+		return most
+	})
 	a.update(func() { a.durable = checkpoint{} })
 	return nil
 }
 
-// show lets readers see the state, unless it ends within a block, or has yet to be compared with the head.
+// show lets readers see the state, unless it ends within a block, or has yet to be compared.
 func (a *applier) show() {
 	st := a.st
-	early := st.Unchecked > 0 && st.Height < a.signedHeight()
+	early, prunable := a.uncompared(), st.size == 0
 	var rebuilding error
 	if early || st.Height < a.start.Height {
 		rebuilding = fmt.Errorf("it is rebuilding their index, and has %d of %d entries", st.last.Records, max(st.last.Records, a.start.Records))
 	} else if st.Unchecked > 0 {
 		rebuilding = errors.New("it has rebuilt their index, and waits for other nodes to sign it")
+		room, _ := a.conf.Store.Room()
+		prunable = prunable && room < store.RoomAmple // the blocks are needed again if the records are wrong
 	}
 	a.update(func() {
 		a.rebuilding = rebuilding
@@ -79,7 +91,7 @@ func (a *applier) show() {
 			return
 		}
 		a.shown, a.fetching = &view{st, st.last, st.Height, st.Versions, st.Since, st.Unchecked > 0, a.fail}, false
-		if st.size == 0 {
+		if prunable {
 			a.durable = checkpoint{st.Height, st.last.Records}
 		}
 	})
@@ -202,7 +214,11 @@ func (a *applier) upkeep() error {
 	head, hidden := a.head, a.shown == nil
 	a.mu.Unlock()
 	unneeded := func(v version) bool {
-		return hidden || v.Block <= st.Height && (head != nil && v.Block <= head.Header.Epoch || v.Records+keptRecords <= st.last.Records)
+		past := head != nil && v.Block <= head.Header.Epoch || v.Records+keptRecords <= st.last.Records
+		if hidden {
+			return past || v.Block <= st.Since
+		}
+		return past && v.Block <= st.Height
 	}
 	for {
 		if err := st.free(unneeded); err != nil {

@@ -1,6 +1,7 @@
 package topics
 
 import (
+	"encoding/binary"
 	"errors"
 	"io/fs"
 	"iter"
@@ -42,15 +43,7 @@ func setAside(dir string) error {
 		place = filepath.Join(dir, asideDirs[1])
 	}
 	if slices.Contains(taken, place) {
-		kept, err := countRecords(place)
-		if err != nil {
-			return err
-		}
-		offered, err := countRecords(index)
-		if err != nil {
-			return err
-		}
-		if offered < kept {
+		if countRecords(index) < countRecords(place) {
 			return os.RemoveAll(index)
 		}
 		if err := os.RemoveAll(place); err != nil {
@@ -70,48 +63,56 @@ func removeAsides(dir string) (err error) {
 	return err
 }
 
-func countRecords(path string) (count uint64, err error) {
-	for _, err := range readRecords(path, 0) {
-		if err != nil {
-			return 0, err
+// countRecords counts those that can be read.
+func countRecords(path string) (count uint64) {
+	for _, err := range readDamaged(path, recordKey, 0) {
+		if err == nil {
+			count++
 		}
-		count++
 	}
-	return count, nil
+	return count
 }
 
-// readRecords yields the journal of a damaged index, from a place up to the first record that is lost. It reads nothing
-// that is derived. Its errors are those of the system, which may pass.
-func readRecords(path string, place uint64) iter.Seq2[[]byte, error] {
-	return func(yield func([]byte, error) bool) {
-		db, err := openDamaged(path)
-		if err == nil {
-			defer db.Close()
-			it := db.NewIterator(util.BytesPrefix([]byte(recordKey)), &opt.ReadOptions{DontFillCache: true})
-			defer it.Release()
-			for some := it.Seek([]byte(numbered(recordKey, place))); some && string(it.Key()) == numbered(recordKey, place); some = it.Next() {
-				if !yield(slices.Clone(it.Value()), nil) {
-					return
-				}
-				place++
-			}
-			err = it.Error()
+// contradicts reports whether a damaged index had another root after as many records.
+func contradicts(path string, v version) bool {
+	for data := range readDamaged(path, versionKey, 1) {
+		var old version
+		if _, err := binary.Decode(data, binary.BigEndian, &old); err == nil && old.Records == v.Records {
+			return old.Root != v.Root
 		}
-		if err != nil && !errors.Is(classify(err), errDamaged) {
+	}
+	return false
+}
+
+// readDamaged yields the values of numbered keys in a damaged index, from a number up to the first one that is lost. Its
+// errors are those of the system, which may pass. It writes only if LevelDB has to find its tables anew.
+func readDamaged(path, prefix string, number uint64) iter.Seq2[[]byte, error] {
+	return func(yield func([]byte, error) bool) {
+		read := func(db *leveldb.DB, err error) error {
+			if err != nil {
+				return err
+			}
+			defer db.Close()
+			it := db.NewIterator(util.BytesPrefix([]byte(prefix)), &opt.ReadOptions{DontFillCache: true})
+			defer it.Release()
+			for some := it.Seek([]byte(numbered(prefix, number))); some && string(it.Key()) == numbered(prefix, number); some = it.Next() {
+				if !yield(slices.Clone(it.Value()), nil) {
+					return nil
+				}
+				number++
+			}
+			return it.Error()
+		}
+		lenient := options // skips blocks with a wrong checksum
+		lenient.Strict = opt.StrictManifest | opt.StrictJournalChecksum | opt.StrictBlockChecksum
+		readOnly := lenient
+		readOnly.ReadOnly = true
+		err := classify(read(leveldb.OpenFile(path, &readOnly)))
+		if _, ofSystem := errors.AsType[syscall.Errno](err); err != nil && !ofSystem {
+			err = classify(read(leveldb.RecoverFile(path, &lenient)))
+		}
+		if err != nil && !errors.Is(err, errDamaged) {
 			yield(nil, err)
 		}
 	}
-}
-
-// openDamaged skips blocks with a wrong checksum. It writes only if LevelDB has to find its tables anew.
-func openDamaged(path string) (*leveldb.DB, error) {
-	lenient := options
-	lenient.Strict = opt.StrictManifest | opt.StrictJournalChecksum | opt.StrictBlockChecksum
-	reading := lenient
-	reading.ReadOnly = true
-	db, err := leveldb.OpenFile(path, &reading)
-	if _, ofSystem := errors.AsType[syscall.Errno](classify(err)); err == nil || ofSystem {
-		return db, err
-	}
-	return leveldb.RecoverFile(path, &lenient)
 }

@@ -161,7 +161,7 @@ func (s *Service) keepHead(ctx context.Context) {
 		s.mu.Lock()
 		v := s.shown
 		current := v != nil && s.provable(0) && s.isByPresentKey()
-		stale := v != nil && v.Records > 0 && (!current || s.head.Root != v.Root)
+		stale := v != nil && v.Records > 0 && (!current || v.unchecked || s.head.Root != v.Root)
 		s.mu.Unlock()
 		var due <-chan time.Time
 		if stale {

@@ -33,8 +33,8 @@ func (s *Service) Await(ctx context.Context, height uint64) error {
 	return err
 }
 
-// await returns an unchecked view only for signing.
-func (s *Service) await(ctx context.Context, height uint64, signing bool) (v view, err error) {
+// await returns an unchecked view only to a caller that signs its root, or reads under a signed one.
+func (s *Service) await(ctx context.Context, height uint64, unchecked bool) (v view, err error) {
 	if err := s.Enabled(); err != nil {
 		return v, err
 	}
@@ -48,7 +48,7 @@ func (s *Service) await(ctx context.Context, height uint64, signing bool) (v vie
 		if s.stopped {
 			err = s.conf.Stopped
 		}
-		return s.stopped || s.shown != nil && v.height >= height && (signing || !v.unchecked)
+		return s.stopped || s.shown != nil && v.height >= height && (unchecked || !v.unchecked)
 	}
 	if reached() {
 		return v, err
@@ -96,7 +96,7 @@ func (s *Service) read(ctx context.Context, height uint64, use func(view) error)
 
 // readSigned calls use with the topics of a head. It tries for one of the wanted height, and insists on the least one.
 func (s *Service) readSigned(ctx context.Context, wanted, least uint64, use func(view, keptHead) error) error {
-	if err := s.Await(ctx, wanted); err != nil {
+	if _, err := s.await(ctx, wanted, true); err != nil {
 		return err
 	}
 	for s.awaitHead(ctx, wanted); ; {
@@ -179,6 +179,9 @@ func (s *Service) Page(ctx context.Context, q api.TopicQuery, r Read) (page api.
 	}
 	if !r.Proof {
 		err = s.read(ctx, height, func(v view) error { return fill(v, nil) })
+		return page, err
+	}
+	if err := s.Await(ctx, height); err != nil {
 		return page, err
 	}
 	err = s.readSigned(ctx, height, r.Height, func(v view, head keptHead) error {

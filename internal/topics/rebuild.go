@@ -1,6 +1,7 @@
 package topics
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -13,7 +14,8 @@ import (
 // needs no peer, and a fault that all nodes share loses nothing. Those records are unchecked until a signed root covers them:
 //
 //   - Up to the block of the stored head the index is hidden. There its root must be that of the head.
-//   - If records after that block were needed, only [Service.Head] sees the index, until the cluster has signed its root.
+//   - If records after that block were needed, readers wait until the cluster has signed a new head. Peers get only the
+//     records of the stored one.
 
 var (
 	errWrongRoot = fmt.Errorf("%w: its records do not lead to the root that the cluster has signed", errDamaged)
@@ -23,14 +25,21 @@ var (
 
 // passPruned takes the state past blocks that the log here lacks, or past some of them.
 func (a *applier) passPruned(ctx context.Context) (trouble, err error) {
-	before := a.st.Height
-	if a.skipPlain(); a.st.Height > before {
+	st, before := a.st, a.st.Height
+	if st.Unchecked == 0 && st.last.Block > 0 { // an interrupted fetch may have got far enough
+		st.Height = max(st.Height, st.last.Block-1)
+	}
+	if a.skipPlain(); st.Height > before {
 		return nil, nil
 	}
-	if trouble, err := a.salvage(ctx); trouble != nil || err != nil || a.st.Height > before {
-		return trouble, err
+	own, err := a.salvage(ctx)
+	if err != nil || st.Height > before {
+		return nil, err
 	}
-	return a.fetchRecords(ctx)
+	if trouble, err = a.fetchRecords(ctx); trouble != nil {
+		trouble = cmp.Or(own, trouble) // the records are not lost while the disk is only full or unreadable
+	}
+	return trouble, err
 }
 
 // skipPlain skips the blocks that have no entries, according to the checkpoint.
@@ -53,66 +62,84 @@ func (a *applier) salvage(ctx context.Context) (trouble, err error) {
 	}
 	whole := false
 	for _, path := range sources[a.refuted:] {
-		if whole, trouble, err = a.copyRecords(ctx, path, target); trouble != nil || err != nil {
-			return trouble, err
-		} else if whole {
+		var failed error
+		if whole, failed, err = a.copyRecords(ctx, path, target); err != nil {
+			return nil, err
+		}
+		if st.Unchecked > signed && contradicts(path, st.last) { // or a node might sign its own wrong records
+			return nil, errWrongRoot
+		}
+		if trouble = cmp.Or(trouble, failed); whole {
 			break
 		}
 	}
-	if whole || target <= signed { // the root tells if records are missing
-		st.Height, st.Unchecked = target, max(1, st.last.Block)
+	if whole || target <= signed && trouble == nil { // the root tells if records are missing
+		st.Height, st.Unchecked = target, target
 	}
-	a.skipPlain()
-	return nil, nil
+	return trouble, nil
 }
 
-// copyRecords adds the next records of an index, up to a block. It reports whether one of a later block has followed.
+// copyRecords adds the next records of an index, up to a block. It reports whether they are known to be all.
 func (a *applier) copyRecords(ctx context.Context, path string, target uint64) (whole bool, trouble, err error) {
-	var chunk [][]byte
-	size, block := 0, max(a.st.Height+1, a.st.last.Block)
-	for data, trouble := range readRecords(path, a.st.last.Records) {
-		if trouble != nil {
-			return false, fmt.Errorf("reading the index that was set aside: %w", trouble), nil
+	if room, _ := a.conf.Store.Room(); room < store.RoomAmple { // or the node would halt
+		return false, errNoRoom, nil
+	}
+	st, signed := a.st, a.signedHeight()
+	for data, failed := range readDamaged(path, recordKey, st.last.Records) {
+		if trouble = cmp.Or(failed, ctx.Err()); trouble != nil {
+			break
 		}
 		r, malformed := topictree.DecodeRecord(data)
 		whole = malformed == nil && r.Block > target
-		if whole || malformed != nil || r.Block < block {
+		if whole || malformed != nil || r.Block < max(st.Height+1, st.pending.Block) {
 			break
 		}
-		chunk, size, block = append(chunk, data), size+len(data), r.Block
-		if len(chunk) < chunkRecords && size < chunkBytes {
-			continue
+		// After the head, each block gets its version, as in the damaged index. So the head can still be proved to peers.
+		if st.size >= flushBytes || r.Block > max(signed, st.pending.Block) {
+			if trouble, err = a.commitCopied(); trouble != nil || err != nil {
+				return false, trouble, err
+			}
 		}
-		if trouble, err := a.addUnchecked(ctx, chunk); trouble != nil || err != nil {
-			return false, trouble, err
+		if err := st.add(r); err != nil {
+			return false, nil, err
 		}
-		chunk, size = nil, 0
 	}
-	trouble, err = a.addUnchecked(ctx, chunk)
-	return whole, trouble, err
+	full, err := a.commitCopied()
+	return whole || st.last.Records == a.start.Records && target <= a.start.Height, cmp.Or(trouble, full), err
 }
 
-func (a *applier) addUnchecked(ctx context.Context, records [][]byte) (trouble, err error) {
-	if len(records) == 0 || ctx.Err() != nil {
-		return ctx.Err(), nil
+// commitCopied makes an unchecked version of the records that were added.
+func (a *applier) commitCopied() (trouble, err error) {
+	st := a.st
+	if st.pending == st.last {
+		return nil, nil
 	}
-	if room, _ := a.conf.Store.Room(); room < store.RoomAmple { // or the node would halt
-		return errNoRoom, nil
+	if st.Unchecked = st.pending.Block; st.Unchecked <= a.signedHeight() {
+		st.Since = st.pending.Block
 	}
-	a.report(nil)
-	a.update(func() { a.shown = nil })
-	if err := a.st.addAll(a.st.last.Records, records); err != nil {
+	if err := st.commit(); err != nil {
 		return nil, err
 	}
-	a.st.Unchecked = a.st.last.Block
+	a.report(nil)
 	a.show()
-	return nil, a.upkeep()
+	if room, _ := a.conf.Store.Room(); room < store.RoomAmple {
+		trouble = errNoRoom
+	}
+	return trouble, a.upkeep()
 }
 
-// checkRoot compares the state with the head. No step of a rebuild adds records from both sides of the head's block, so a
-// state that is past it has matched.
+// uncompared reports whether unchecked records have yet to be compared with the head or the checkpoint.
+func (a *applier) uncompared() bool {
+	return a.st.Unchecked > 0 && a.st.Height < max(a.signedHeight(), a.start.Height)
+}
+
+// checkRoot compares the state with the checkpoint and the head. No step of a rebuild adds records from both sides of
+// the head's block, so a state that is past it has matched.
 func (a *applier) checkRoot() error {
 	st, head := a.st, a.lastHead()
+	if st.Unchecked > 0 && st.last.Block <= a.start.Height && a.start.Height <= st.Height && st.last.Records != a.start.Records {
+		return errWrongRoot
+	}
 	if head == nil || head.Header.Epoch > st.Height {
 		return nil
 	}
@@ -126,12 +153,13 @@ func (a *applier) checkRoot() error {
 	return nil
 }
 
-// dropAsides deletes the damaged indexes once their successor, which has caught up with the log, is durable and signed.
+// dropAsides deletes the damaged indexes once their successor, which has caught up with the log, is durable and signed. It
+// must have as many records too, because a store that was lost begins with a short log.
 func (a *applier) dropAsides() {
 	a.mu.Lock()
 	good := a.provable(0) && !a.head.Root.IsZero() && a.durable.Records >= a.known && a.durable.Records > 0
 	a.mu.Unlock()
-	if good && a.st.Unchecked == 0 && removeAsides(a.conf.Dir) == nil {
+	if good && a.st.Unchecked == 0 && a.st.last.Records >= a.asideRecords() && removeAsides(a.conf.Dir) == nil {
 		a.aside = false
 		a.conf.Log.Info("the index of topics is rebuilt", "entries", a.st.last.Records)
 	}

@@ -1,7 +1,6 @@
 package topics
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"math/rand/v2"
@@ -136,7 +135,7 @@ func TestWrongRecordsAreNeverServed(t *testing.T) {
 	tier.Slow(t)
 	for name, change := range map[string]func([]byte) []byte{
 		"another writer": otherWriter,
-		"a later block":  func(record []byte) []byte { record[64] = 1; return record },
+		"a later block":  laterBlock,
 		"malformed":      func(record []byte) []byte { return record[:9] },
 		"missing":        deleted,
 	} {
@@ -167,39 +166,6 @@ func TestWrongRecordsAreNeverServed(t *testing.T) {
 				r.hasAsides(0)
 			})
 		}
-	}
-}
-
-// Entries were pruned before the node had a head for them.
-func TestUnsignedRecordsWaitForAHead(t *testing.T) {
-	for name, change := range map[string]func([]byte) []byte{"right": bytes.Clone, "wrong": otherWriter} {
-		inBubble(t, name, func(t *testing.T) {
-			r, peer := newRig(t), newRig(t)
-			h := prunedHistory(1, r, peer)
-			r.silent.Store(true)
-			down := r.asks(peer)
-			down.Store(true)
-			r.start()
-			peer.start()
-			h.add(r, peer)
-			r.prune(0)
-			r.stop()
-			r.edit(indexDir, numbered(recordKey, 70), change)
-			r.moveAside()
-			r.start()
-			r.servesNothing()
-			r.stop()
-			r.start()
-			r.servesNothing()
-			r.hasAsides(1)
-			down.Store(false)
-			rest()
-			h.compare(r)
-			r.hasAsides(0)
-			if refuted := r.rebuilds.Load() > 0; refuted != (name == "wrong") {
-				t.Errorf("the records are %s, and %d rebuilds have failed", name, r.rebuilds.Load())
-			}
-		})
 	}
 }
 
@@ -240,16 +206,14 @@ func TestAnEarlierHeadDoesNotReplaceTheStoredOne(t *testing.T) {
 	})
 }
 
-func TestAnEmptyLogDoesNotEndAnIndex(t *testing.T) {
+func TestAShortLogDoesNotEndAnIndex(t *testing.T) {
 	testnet.Bubble(t, func(t *testing.T) {
 		old, r := newRig(t), newRig(t)
 		prunedHistory(1, old)
 		r.stop()
 		must(t, os.Rename(old.path(indexDir), r.path(indexDir)))
 		r.start()
-		_, err := r.proved("names/0")
-		must(t, err)
-		rest()
+		history{model{}, rand.New(rand.NewPCG(1, 0))}.add(r)
 		r.hasAsides(1)
 	})
 }
@@ -280,5 +244,96 @@ func TestAnIndexOfRelease040(t *testing.T) {
 		if m.compare(r); r.rebuilds.Load() > 0 {
 			t.Error("an intact index was rebuilt")
 		}
+	})
+}
+
+// Release 0.4.0 set its index aside, and had fetched a part of the journal when its last peer failed too.
+func TestAnInterruptedFetchDoesNotBlockTheRebuild(t *testing.T) {
+	for name, fetched := range map[string]int{"within the pruned blocks": 30, "beyond them": 50} {
+		inBubble(t, name, func(t *testing.T) {
+			r := newRig(t)
+			h := prunedHistory(3, r)
+			r.moveAside()
+			var records [][]byte
+			for record, err := range readDamaged(r.path(asideDirs[0]), recordKey, 0) {
+				must(t, err)
+				records = append(records, record)
+			}
+			st, err := openState(r.path(indexDir))
+			must(t, err)
+			must(t, st.addAll(0, records[:fetched]), st.save(bft.Hash{}))
+			st.close()
+			r.edit(indexDir, progressKey, asOfRelease040)
+			r.start()
+			rest()
+			h.compare(r)
+		})
+	}
+}
+
+func TestALostTableOfUnprunedBlocksLosesNothing(t *testing.T) {
+	for name, harm := range map[string]func(string) error{"emptied": func(path string) error { return os.Truncate(path, 0) }, "deleted": os.Remove} {
+		inBubble(t, name, func(t *testing.T) {
+			r := newRig(t)
+			h := prunedHistory(1, r)
+			r.start() // each start makes a table of LevelDB's journal
+			h.add(r)
+			r.stop()
+			r.start()
+			r.stop()
+			tables, _ := filepath.Glob(filepath.Join(r.path(indexDir), "*.ldb"))
+			if len(tables) != 2 {
+				t.Fatalf("tables: %q, want two", tables)
+			}
+			must(t, harm(tables[1]))
+			r.start()
+			rest()
+			h.compare(r)
+		})
+	}
+}
+
+// A directory in place of a table stands for a lasting EIO or EACCES.
+func TestAnUnreadableAsideDoesNotKeepPeersOut(t *testing.T) {
+	testnet.Bubble(t, func(t *testing.T) {
+		r, peer := newRig(t), newRig(t)
+		h := prunedHistory(1, r, peer)
+		r.start()
+		r.stop()
+		r.moveAside()
+		tables, _ := filepath.Glob(filepath.Join(r.path(asideDirs[0]), "*.ldb"))
+		must(t, os.Remove(tables[0]), os.Mkdir(tables[0], 0o700))
+		r.asks(peer)
+		peer.start()
+		r.start()
+		rest()
+		rest()
+		h.compare(r)
+	})
+}
+
+// The new index is as a crash leaves it: flushed in the middle of a block.
+func TestAnInterruptedRebuildGoesOn(t *testing.T) {
+	tier.Slow(t)
+	testnet.Bubble(t, func(t *testing.T) {
+		r, m := newRig(t), model{}
+		m.write(rand.New(rand.NewPCG(1, 0)), 300, r)
+		rest()
+		r.prune(0)
+		r.stop()
+		r.moveAside()
+		st, err := openState(r.path(indexDir))
+		must(t, err)
+		for record, err := range readDamaged(r.path(asideDirs[0]), recordKey, 0) {
+			if must(t, err, st.addAll(st.last.Records, [][]byte{record})); st.last.Records == 100 {
+				break
+			}
+		}
+		st.Unchecked = 1
+		must(t, st.save(bft.Hash{}))
+		st.close()
+		r.silent.Store(true)
+		r.start()
+		m.compare(r)
 	})
 }

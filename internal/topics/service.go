@@ -263,10 +263,14 @@ func (s *Service) Prunable(height uint64) uint64 {
 	}
 	s.mu.Lock()
 	durable, lost, nowhere := s.durable, errors.Is(s.trouble, errNoSource) || s.fetching, s.nowhere
+	full := errors.Is(s.trouble, errNoRoom)
 	s.mu.Unlock()
 	s.saving.Lock()
 	saved := s.saved
 	s.saving.Unlock()
+	if full { // the index has these records, or the one that was set aside
+		return min(height, saved.Height)
+	}
 	if lost {
 		// The last peer with records cannot get a new head signed, so its records are of use only with the blocks after them.
 		if room, _ := s.conf.Store.Room(); saved.Records > 0 && !nowhere && room >= store.RoomAmple {

@@ -212,7 +212,6 @@ func (s *state) addAll(offset uint64, records [][]byte) error {
 		}
 		s.Since = r.Block
 	}
-	s.oldest.Store(max(s.FreedBlock, s.Since))
 	return s.commit()
 }
 
@@ -226,6 +225,7 @@ func (s *state) commit() (err error) {
 		lists = append(lists, topictree.List{ID: id, Count: s.lists[id].Count, Root: s.lists[id].Root()})
 	}
 	s.Versions++
+	s.oldest.Store(max(s.FreedBlock, s.Since))
 	var garbage []byte
 	var failed error
 	s.pending.Root, err = topictree.Editor{
