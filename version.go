@@ -9,7 +9,7 @@ import (
 )
 
 // Version is the version of this release, or of the next one if this commit has no tag.
-const Version = "0.4.0"
+const Version = "0.4.1"
 
 // archived becomes the commit and its time in Unix seconds when git archive writes this
 // file, because an archive has no other trace of them.

@@ -158,7 +158,7 @@ func TestReleasedLinks(t *testing.T) {
 
 // A new user knows no commits. One table says which version each release is.
 func TestOnlyOnePageNamesCommits(t *testing.T) {
-	commit := regexp.MustCompile("fb49bce|112e69c|34f4a9c|9eec08b")
+	commit := regexp.MustCompile("fb49bce|112e69c|34f4a9c|9eec08b|c2a98e9")
 	for name, text := range docs(t) {
 		if (name == "README.md" || strings.HasPrefix(name, "docs/")) && commit.MatchString(text) != (name == "docs/upgrading.md") {
 			t.Errorf("%s names the commits %q: only docs/upgrading.md does", name, commit.FindAllString(text, -1))
