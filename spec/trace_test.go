@@ -26,6 +26,16 @@ const (
 // frozenFile has traces of the last specification of protocol versions 0 to 2. They are never recorded again.
 const frozenFile, frozenVersion = "testdata/frozen.json.gz", "f6eef9d2bd50"
 
+// releasedVersion is that of the specification of protocol version 3, as release 0.4.0 has it.
+const releasedVersion = "10e697d00631"
+
+// New traces would hide a change that is made to both the code and the specification.
+func TestVersion3IsFrozen(t *testing.T) {
+	if now := version(readFile(t, specFile)); now != releasedVersion {
+		t.Errorf("%s is now version %q, but protocol version 3 is released: keep %s as frozen traces before you record new ones", specFile, now, keptFile)
+	}
+}
+
 // trace is one run of the specification, reduced to its variables setup and last.
 type trace struct {
 	Name  string
