@@ -21,6 +21,7 @@ import (
 	"abad/internal/proctest"
 	"abad/internal/tier"
 	"abad/net/nettest"
+	"abad/topic"
 )
 
 // release is an earlier release whose nodes and clients work together with today's.
@@ -31,7 +32,7 @@ type release struct {
 }
 
 // releases begins with the one before this.
-var releases = []release{newRelease("9eec08b", 2), newRelease("34f4a9c", 1), newRelease("112e69c", 0)}
+var releases = []release{newRelease("c2a98e9", 3), newRelease("9eec08b", 2), newRelease("34f4a9c", 1), newRelease("112e69c", 0)}
 
 var errNoCommit = errors.New("this clone does not have the commit")
 
@@ -106,14 +107,16 @@ func (m *mixed) replace(i int, program string) {
 	m.ready(i)
 }
 
-// goBack gives a node the old program again. That refuses a converted store, and restores its backup.
-func (m *mixed) goBack(i int) {
+// goBack gives a node the old program again. That refuses the store if it was converted, and restores its backup.
+func (m *mixed) goBack(i int, converted bool) {
 	m.t.Helper()
 	dir, backup := m.nodes[i].home, filepath.Join(m.t.TempDir(), "backup")
 	command(m.t, "backup", "--api", m.nodes[i].url, backup)
 	m.stop(i)
-	if out, err := exec.Command(m.old, "inspect", "--home", dir).CombinedOutput(); err == nil {
+	if out, err := exec.Command(m.old, "inspect", "--home", dir).CombinedOutput(); converted && err == nil {
 		m.t.Fatalf("the old program opens the store: %s", out)
+	} else if !converted && err != nil {
+		m.t.Fatalf("the old program refuses the store: %v: %s", err, out)
 	}
 	command(m.t, "inspect", "--home", dir)
 	if err := os.RemoveAll(filepath.Join(dir, home.DataDir)); err != nil {
@@ -306,7 +309,8 @@ func foundersOfTwoReleases(t *testing.T, earlier release) {
 }
 
 // A release is rolled out under load, one node after the other, and the first one goes back once. Clients
-// need nothing but patience. Then a change of the key brings the new rules, and topics.
+// need nothing but patience. Then a change of the key brings the new rules, and topics. If the release has topics
+// already, they work at every step.
 func TestRollingUpgrade(t *testing.T) {
 	tier.Slow(t)
 	withReleases(t, rollingUpgrade)
@@ -320,10 +324,17 @@ func rollingUpgrade(t *testing.T, earlier release) {
 	load.oldClient(m.old, 1)
 	topics := m.scribe()
 	early := topics.script()[0]
+	hadTopics := earlier.rules >= topic.Rules // they came with today's store format
+	if hadTopics {
+		topics.resend(m.nodes...)
+	}
 	for step, i := range []int{0, 1, 2, 3} {
 		m.replace(i, program)
 		m.together(fmt.Sprint("step ", step))
-		if err := topics.appendAt(within(t), topics.at(m.nodes[3]), early); !hasCode(err, api.CodeNoTopics) { // it is the last one to be replaced
+		if hadTopics {
+			topics.write(m.nodes[i])
+			topics.check(m.nodes[i], m.nodes[3])
+		} else if err := topics.appendAt(within(t), topics.at(m.nodes[3]), early); !hasCode(err, api.CodeNoTopics) { // it is the last one to be replaced
 			t.Errorf("step %d: an entry gets %v", step, err)
 		}
 		if step == 0 { // the old program has to cope with what the new one keeps
@@ -333,14 +344,22 @@ func rollingUpgrade(t *testing.T, earlier release) {
 		}
 		load.reach(load.count()+100, time.Now().Add(patience))
 	}
-	m.goBack(0) // last, because a restored node abstains from votes for the rest of its era
+	if hadTopics { // the old program goes on with the store and the index of the new one
+		m.replace(0, m.old)
+		topics.write(m.nodes[0])
+		topics.check(m.nodes[0])
+		m.replace(0, program)
+	}
+	m.goBack(0, !hadTopics) // last, because a restored node abstains from votes for the rest of its era
 	load.reach(load.count()+100, time.Now().Add(patience))
 	m.replace(0, program)
-	if err := topics.submitAsValue(within(t), topics.at(m.nodes[0]), early); err != nil { // it does not count there, and can later
-		t.Fatal(err)
+	if !hadTopics {
+		if err := topics.submitAsValue(within(t), topics.at(m.nodes[0]), early); err != nil { // it does not count there, and can later
+			t.Fatal(err)
+		}
 	}
 	follower := m.follower()
-	if earlier.rules == 2 {
+	if earlier.rules >= 2 {
 		follower.nodes[0].host[0] = m.old
 		follower.start(0)
 	}
@@ -358,11 +377,16 @@ func rollingUpgrade(t *testing.T, earlier release) {
 	}
 	topics.resend(m.nodes...)
 	topics.check(m.nodes...)
-	if first := topics.h.settledLog()[0]; first.Block <= m.roster(0).Ended.Last().Height {
+	if first := topics.h.settledLog()[0]; !hadTopics && first.Block <= m.roster(0).Ended.Last().Height {
 		t.Errorf("an entry counts at %s, before the upgrade", first.Position())
 	}
-	if earlier.rules == 2 {
+	if earlier.rules >= 2 {
 		m.oldClientWorks()
+	}
+	if earlier.rules == bft.NewestRules { // the old follower needs no help
+		topics.check(follower.nodes[0])
+		(&cluster{t: t, nodes: []*daemon{m.nodes[0], follower.nodes[0]}}).oneLog()
+	} else if earlier.rules >= 2 {
 		m.oldProgramOnlyFollows(m.restartAfterUpgrade(follower))
 	}
 	t.Logf("%d values acknowledged", load.count())
