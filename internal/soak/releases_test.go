@@ -30,12 +30,14 @@ import (
 	"abad/proof"
 	"abad/seal"
 	old "abad/testdata/releases/112e69c"
+	"abad/topic"
 )
 
 // What users stored with a release opens whole in every later one: the homes of a cluster, also of a node that
 // was killed and of one that has pruned its log, a backup, a follower, and the state of an application. It
 // says what it said, and goes on. So do sealed values, a kept key, a transparency log and a poker table, which
 // releases have since 34f4a9c, and checksums, an id index and outcomes in the log, which they have since 9eec08b.
+// Topics, member names and member tokens came with c2a98e9.
 // scripts/golden makes what is in testdata/releases. The store of fb49bce has to be converted, which upgrade.txtar in
 // cmd/abad does.
 func TestWhatReleasesStored(t *testing.T) {
@@ -69,6 +71,10 @@ func TestWhatReleasesStored(t *testing.T) {
 				s.nodesOfVersion2()
 			} else {
 				s.nodes()
+			}
+			if releaseOf(t, release).rules >= topic.Rules {
+				s.namesAndTokens()
+				s.topicGoesOn()
 			}
 			s.goesOn()
 		})
@@ -152,7 +158,7 @@ func (s *stored) unpack(archive string) {
 				data = []byte(strings.NewReplacer(ports...).Replace(string(data)))
 			}
 			if filepath.Base(path) == home.ChangeFile { // the checksum of a card covers its port
-				data = regexp.MustCompile(`(?m)^127\.0\.0\.1:.*`).ReplaceAllFunc(data, func(line []byte) []byte {
+				data = regexp.MustCompile(`(?m)^(\w+@)?127\.0\.0\.1:.*`).ReplaceAllFunc(data, func(line []byte) []byte {
 					card, err := home.ParseCard(string(line))
 					fail(err)
 					card.Addr = strings.NewReplacer(ports...).Replace(card.Addr)
