@@ -134,6 +134,32 @@ func TestTopicsThatAReleaseLost(t *testing.T) {
 	}
 }
 
+// Release 0.4.0 went on pruning without its topics, so an entry is in no block and has no record. The nodes do not guess what
+// those blocks had. They say so, keep their records, and take plain values.
+func TestTopicsThatAReleasePrunedPast(t *testing.T) {
+	tier.Slow(t)
+	t.Parallel()
+	l := unpackLost(t, "pruned")
+	l.m.startAll()
+	l.m.ready(l.m.all()...)
+	l.m.submit(0, "a plain value")
+	if page, err := l.m.nodes[0].client.TopicPage(within(t), api.TopicQuery{Topic: "audit"}); !hasHTTPStatus(err, http.StatusServiceUnavailable) {
+		t.Errorf("a read gets %+v, %v", page, err)
+	}
+	for i := range l.m.nodes {
+		l.m.poll("a status that gives the cause", func() error {
+			if trouble := l.m.status(i).Topics.Trouble; !strings.Contains(trouble, "cannot be fetched") {
+				return fmt.Errorf("node %d says %q", i, trouble)
+			}
+			return nil
+		})
+	}
+	l.m.kill(l.m.all()...)
+	for _, d := range l.m.nodes {
+		l.lacksLiveNode(filepath.Join(d.home, home.DataDir, asideDir)) // so it is still there
+	}
+}
+
 // asideDir is where release 0.4.0 has put an index that it found damaged.
 const asideDir = "topics.damaged"
 
