@@ -5,6 +5,7 @@ import (
 	"crypto/rand"
 	"encoding/binary"
 	"errors"
+	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -39,6 +40,10 @@ const (
 
 	// maxRedo is the size above which a group of writes is folded at once, and so is written only once.
 	maxRedo = 1 << 20
+
+	// redoBuffer is how much is written or read at a time when the log is created or opened. It divides redoSize.
+	// A buffer for the whole file costs more than the system calls that it saves.
+	redoBuffer = 128 << 10
 )
 
 // halves has the first and last offsets of the two halves.
@@ -61,13 +66,16 @@ func createRedo(dir string) (err error) {
 	if err != nil {
 		return err
 	}
-	page := make([]byte, pageSize)
-	n := copy(page, redoMagic)
-	rand.Read(page[n : n+redoKeyLen]) // never fails
-	copy(page[n+redoKeyLen:], headSum(page))
+	buffer := make([]byte, redoBuffer)
+	n := copy(buffer, redoMagic)
+	rand.Read(buffer[n : n+redoKeyLen]) // never fails
+	copy(buffer[n+redoKeyLen:], headSum(buffer))
 	// Write zeros instead of making a hole, so that later writes in place need no more
 	// disk space.
-	_, err = f.Write(append(page, make([]byte, redoSize-pageSize)...))
+	for at := 0; at < redoSize && err == nil; at += redoBuffer {
+		_, err = f.Write(buffer)
+		clear(buffer[:pageSize])
+	}
 	if err = errors.Join(err, f.Sync(), f.Close()); err != nil {
 		return err
 	}
@@ -90,60 +98,126 @@ type redoRecord struct {
 	turned  bool    // whether the previous record is in the other half
 }
 
+// redoPage is what the beginning of a page says if it is read as a record. Only the MAC shows whether it is one.
+type redoPage struct {
+	number uint64
+	body   int64
+}
+
+// redoReader finds the records in a log. It loads only those that may be needed.
+type redoReader struct {
+	log   *redo
+	file  *os.File
+	pages [redoSize / pageSize]redoPage
+}
+
 // readRedo reads the log, and returns the records after number last, in order.
 func readRedo(dir, magic string, last uint64) (*redo, []redoRecord, error) {
-	path := filepath.Join(dir, redoFile)
-	data, err := os.ReadFile(path)
+	f, err := os.Open(filepath.Join(dir, redoFile))
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil, damaged(redoFile, "it is missing")
 	}
 	if err != nil {
 		return nil, nil, err
 	}
-	r, err := headed(data, magic)
+	defer f.Close()
+	r, err := scanRedo(f, magic)
 	if err != nil {
 		return nil, nil, err
 	}
-	records := r.recordsAfter(data, last)
+	records, err := r.recordsAfter(last)
+	if err != nil {
+		return nil, nil, err
+	}
 	if len(records) > 0 {
 		last = records[len(records)-1].number
 	}
 	// A record is written only when the previous one is on disk.
 	for at := int64(pageSize); at < redoSize; at += pageSize {
-		later, body := binary.BigEndian.Uint64(data[at+macLen:]), binary.BigEndian.Uint32(data[at+macLen+8:])
-		if later <= last+1 || body > maxRedo {
+		later := r.pages[at/pageSize]
+		if later.number <= last+1 || later.body > maxRedo {
 			continue // most pages do not begin a record, and this check is fast
 		}
-		if _, _, size := r.read(data[at:]); size > 0 {
-			return nil, nil, damaged(redoFile, "the data after write %d is unreadable, but write %d exists", last, later)
+		_, size, err := r.load(at)
+		if err != nil {
+			return nil, nil, err
+		}
+		if size > 0 {
+			return nil, nil, damaged(redoFile, "the data after write %d is unreadable, but write %d exists", last, later.number)
 		}
 	}
-	return r, records, nil
+	return r.log, records, nil
+}
+
+// scanRedo checks the size and the first page of a log, and notes how each page begins.
+func scanRedo(f *os.File, magic string) (*redoReader, error) {
+	info, err := f.Stat()
+	if err != nil {
+		return nil, err
+	}
+	if info.Mode().IsRegular() && info.Size() != redoSize {
+		return nil, damaged(redoFile, "it has no valid header")
+	}
+	r := &redoReader{file: f}
+	buffer := make([]byte, redoBuffer)
+	for at := 0; at < redoSize; at += redoBuffer {
+		if _, err := io.ReadFull(f, buffer); err != nil {
+			return nil, err
+		}
+		if at == 0 {
+			if r.log, err = headed(buffer, magic); err != nil {
+				return nil, err
+			}
+		}
+		for i := 0; i < redoBuffer; i += pageSize {
+			head := buffer[i+macLen:]
+			r.pages[(at+i)/pageSize] = redoPage{binary.BigEndian.Uint64(head), int64(binary.BigEndian.Uint32(head[8:]))}
+		}
+	}
+	return r, nil
+}
+
+// load reads the record at an offset. If there is no complete record, the size is 0.
+func (r *redoReader) load(at int64) (entries []entry, size int64, err error) {
+	length := redoHead + r.pages[at/pageSize].body
+	if at+length > redoSize {
+		return nil, 0, nil
+	}
+	data := make([]byte, length)
+	if _, err := r.file.ReadAt(data, at); err != nil {
+		return nil, 0, err
+	}
+	_, entries, size = r.log.read(data)
+	return entries, size, nil
 }
 
 // recordsAfter returns the records after number last, and continues the log after them.
-func (r *redo) recordsAfter(data []byte, last uint64) (records []redoRecord) {
+func (r *redoReader) recordsAfter(last uint64) (records []redoRecord, err error) {
 	for _, half := range []int{0, 1, 0} {
 		turned := len(records) > 0
-		for at := halves[half].begin; at < redoSize; at = r.at {
-			number, entries, size := r.read(data[at:])
-			if size == 0 || number != last+1 {
+		for at := halves[half].begin; at < redoSize && r.pages[at/pageSize].number == last+1; at = r.log.at {
+			entries, size, err := r.load(at)
+			if err != nil {
+				return nil, err
+			}
+			if size == 0 {
 				break
 			}
-			records = append(records, redoRecord{number, entries, turned})
-			r.half, r.at, last, turned = half, at+size, number, false
-			if r.at == redoMiddle {
+			last++
+			records = append(records, redoRecord{last, entries, turned})
+			r.log.half, r.log.at, turned = half, at+size, false
+			if r.log.at == redoMiddle {
 				break
 			}
 		}
 	}
-	return records
+	return records, nil
 }
 
 // headed checks the first page.
 func headed(data []byte, magic string) (*redo, error) {
 	key := len(redoMagic)
-	if len(data) != redoSize || string(data[:key]) != magic || !bytes.Equal(data[key+redoKeyLen:][:macLen], headSum(data)) {
+	if string(data[:key]) != magic || !bytes.Equal(data[key+redoKeyLen:][:macLen], headSum(data)) {
 		return nil, damaged(redoFile, "it has no valid header")
 	}
 	mac, err := blake3.NewKeyed(data[key : key+redoKeyLen])

@@ -272,6 +272,30 @@ func TestForgedRecords(t *testing.T) {
 	}
 }
 
+func TestRedoLogOfAnotherSize(t *testing.T) {
+	for _, size := range []int64{0, redoSize - 1, redoSize + 1} {
+		dir := t.TempDir()
+		must(t, createRedo(dir), os.Truncate(filepath.Join(dir, redoFile), size))
+		if _, _, err := readRedo(dir, redoMagic, 0); !errors.Is(err, ErrDamaged) {
+			t.Errorf("%d bytes: got %v, want %v", size, err, ErrDamaged)
+		}
+	}
+}
+
+// The remains of a value can look like a record that reaches beyond the end of the file.
+func TestRecordBeyondTheRedoLog(t *testing.T) {
+	dir := t.TempDir()
+	must(t, createRedo(dir))
+	data, _, _ := lastRecord(t, dir)
+	lastPage := data[redoSize-pageSize:]
+	binary.BigEndian.PutUint64(lastPage[macLen:], 2)
+	binary.BigEndian.PutUint32(lastPage[macLen+8:], pageSize-redoHead+1)
+	must(t, os.WriteFile(filepath.Join(dir, redoFile), data, 0o600))
+	if _, records, err := readRedo(dir, redoMagic, 0); err != nil || len(records) > 0 {
+		t.Errorf("got %d records and %v, want an empty log", len(records), err)
+	}
+}
+
 func FuzzDecodeEntries(f *testing.F) {
 	f.Add(encodeEntries(nil, []entry{{key: []byte("k"), value: []byte("v")}, {key: []byte("gone"), remove: true}}))
 	f.Fuzz(func(t *testing.T, data []byte) {
