@@ -1,14 +1,12 @@
 package spec
 
 import (
-	"encoding/json"
-	"os"
-	"os/exec"
-	"path/filepath"
+	"path"
 	"slices"
 	"strings"
 	"testing"
 
+	"abad/internal/sim/mutants"
 	"abad/internal/tier"
 )
 
@@ -113,19 +111,21 @@ func (p plant) applyTo(t *testing.T, text string) string {
 	return strings.Replace(text, p.old, p.changed, 1)
 }
 
+// mutant returns the change with its file named from the root of the module.
+func (p plant) mutant() mutants.Bug {
+	return mutants.Bug{Name: p.name, Patches: []mutants.Patch{{File: path.Join("spec", p.file), Old: p.old, New: p.changed}}}
+}
+
 // overlay returns the flag with which go builds the changed code.
 func (p plant) overlay(t *testing.T) string {
 	t.Helper()
-	original, err := filepath.Abs(p.file)
+	root, err := mutants.Root(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
-	changed, overlay := filepath.Join(t.TempDir(), "changed.go"), filepath.Join(t.TempDir(), "overlay.json")
-	list, _ := json.Marshal(map[string]any{"Replace": map[string]string{original: changed}})
-	for name, data := range map[string][]byte{changed: []byte(p.apply(t)), overlay: list} {
-		if err := os.WriteFile(name, data, 0o600); err != nil {
-			t.Fatal(err)
-		}
+	overlay, err := p.mutant().Overlay(root, t.TempDir())
+	if err != nil {
+		t.Fatal(err)
 	}
 	return "-overlay=" + overlay
 }
@@ -142,13 +142,21 @@ func TestPlantsFit(t *testing.T) {
 // With any of these changes in the code, the kept or the frozen traces fail.
 func TestDriftIsNoticed(t *testing.T) {
 	tier.Slow(t)
-	for i, p := range slices.Concat(drifts, frozenDrifts) {
-		t.Run(p.name, func(t *testing.T) {
+	var changes []mutants.Bug
+	for _, p := range slices.Concat(drifts, frozenDrifts) {
+		changes = append(changes, p.mutant())
+	}
+	tests, err := mutants.BuildTests(t.Context(), t.TempDir(), "./spec", changes)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for i, change := range changes {
+		t.Run(change.Name, func(t *testing.T) {
 			test := "^TestKeptTraces$"
 			if i >= len(drifts) {
 				test = "^TestFrozenTraces$"
 			}
-			out, err := exec.CommandContext(t.Context(), "go", "test", p.overlay(t), "-vet=off", "-run", test).CombinedOutput()
+			out, err := tests.Command(t.Context(), change.Name, "-test.timeout=10m", "-test.run="+test).CombinedOutput()
 			if err == nil || !strings.Contains(string(out), ": step ") {
 				t.Fatalf("not noticed: %v\n%s", err, out)
 			}

@@ -1,8 +1,6 @@
 package dkg
 
 import (
-	"os"
-	"os/exec"
 	"strings"
 	"testing"
 
@@ -36,18 +34,14 @@ func TestPlantedBugsAreFound(t *testing.T) {
 		plant("weights-of-the-new-places", settleFile, "append(places, h.Place)", "append(places, id+0*h.Place)"),
 		plant("few-echoes", "rbc/rbc.go", "m.echoes.reached(m.quorum.Echo(), m.proposer)", "m.echoes.reached(m.quorum.Amplify(), m.proposer)"),
 	}
-	root, err := mutants.Root(t.Context())
+	tests, err := mutants.BuildTests(t.Context(), t.TempDir(), "./internal/dkg", bugs)
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, bug := range bugs {
 		t.Run(bug.Name, func(t *testing.T) {
-			overlay, err := bug.Overlay(root, t.TempDir())
-			if err != nil {
-				t.Fatal(err)
-			}
-			test := exec.CommandContext(t.Context(), "go", "test", "-vet=off", "-overlay", overlay, "-count=1", "-failfast", "-timeout=5m", "-run=^(TestFoundings|TestLateLieIsIgnored)$", ".")
-			test.Env = append(os.Environ(), "ABAD_HUNT=")
+			test := tests.Command(t.Context(), bug.Name, "-test.failfast", "-test.timeout=5m", "-test.run=^(TestFoundings|TestLateLieIsIgnored)$")
+			test.Env = append(test.Env, "ABAD_HUNT=")
 			out, err := test.CombinedOutput()
 			if err == nil || !strings.Contains(string(out), "_test.go:") {
 				t.Fatalf("not found:\n%s", out)

@@ -1,20 +1,19 @@
 package exhaust
 
 import (
-	"encoding/json"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
 	"time"
 
+	"abad/internal/sim/mutants"
 	"abad/internal/tier"
 )
 
 // planted is a bug: one defence is removed from the code, and a search must find the
-// violation. The go command's overlay does this without changing a file of the module.
+// violation. Package mutants does this without changing a file of the module.
 type planted struct {
 	name, file, old, new string
 	test                 string
@@ -131,66 +130,43 @@ var plantedBugs = []planted{
 
 func TestSearchFindsWhatADefenceKeepsOut(t *testing.T) {
 	tier.Slow(t)
+	var bugs []mutants.Bug
 	for _, bug := range plantedBugs {
-		t.Run(bug.name, bug.find)
+		bugs = append(bugs, mutants.Bug{Name: bug.name, Patches: []mutants.Patch{{File: bug.file, Old: bug.old, New: bug.new}}})
+	}
+	tests, err := mutants.BuildTests(t.Context(), t.TempDir(), "./internal/sim/exhaust", bugs)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, bug := range plantedBugs {
+		t.Run(bug.name, func(t *testing.T) { bug.find(t, tests) })
 	}
 }
 
-func (bug planted) find(t *testing.T) {
-	out := runWith(t, bug.file, bug.old, bug.new, bug.test)
-	if !strings.Contains(out, violation) || !strings.Contains(out, bug.found) {
-		t.Fatalf("found something else, or nothing:\n%s", out)
+// find runs the bug's test, which must fail for the expected reason.
+func (bug planted) find(t *testing.T, tests mutants.Program) {
+	pattern := "^" + strings.ReplaceAll(regexp.QuoteMeta(bug.test), "/", "$/^") + "$"
+	// The child ends by itself or with this test, and never later than its own limit.
+	cmd := tests.Command(t.Context(), bug.name, "-test.timeout=20m", "-test.run="+pattern)
+	out, err := cmd.CombinedOutput()
+	if err == nil {
+		t.Fatalf("the test passes without the defence:\n%s", out)
 	}
+	if !strings.Contains(string(out), violation) || !strings.Contains(string(out), bug.found) {
+		t.Fatalf("found something else, or nothing: %v\n%s", err, out)
+	}
+	t.Logf("%v of CPU time", (cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()).Round(time.Second))
 }
 
 // A line that has changed is noticed in the quick tier.
 func TestBugsCanBePlanted(t *testing.T) {
 	for _, bug := range plantedBugs {
-		source(t, bug.file, bug.old)
+		data, err := os.ReadFile(filepath.Join("../../..", bug.file))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if n := strings.Count(string(data), bug.old); n != 1 {
+			t.Errorf("%s has %d places %q, want 1", bug.file, n, bug.old)
+		}
 	}
-}
-
-// source returns the path and the text of a file of the module that has old exactly once.
-func source(t *testing.T, file, old string) (path, code string) {
-	t.Helper()
-	path, err := filepath.Abs(filepath.Join("../../..", file))
-	if err != nil {
-		t.Fatal(err)
-	}
-	data, err := os.ReadFile(path)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if n := strings.Count(string(data), old); n != 1 {
-		t.Fatalf("%s has %d places %q, want 1", file, n, old)
-	}
-	return path, string(data)
-}
-
-// runWith runs one test of this package with one change in the module, and returns the
-// output. The test must fail.
-func runWith(t *testing.T, file, old, changed, test string) string {
-	t.Helper()
-	path, code := source(t, file, old)
-	mutant := filepath.Join(t.TempDir(), "mutant.go")
-	if err := os.WriteFile(mutant, []byte(strings.Replace(code, old, changed, 1)), 0o600); err != nil {
-		t.Fatal(err)
-	}
-	overlay, err := json.Marshal(map[string]any{"Replace": map[string]string{path: mutant}})
-	if err != nil {
-		t.Fatal(err)
-	}
-	overlayFile := filepath.Join(t.TempDir(), "overlay.json")
-	if err := os.WriteFile(overlayFile, overlay, 0o600); err != nil {
-		t.Fatal(err)
-	}
-	// The child ends by itself or with this test, and never later than its own limit.
-	cmd := exec.CommandContext(t.Context(), "go", "test", "-vet=off", "-overlay", overlayFile, "-count=1", "-timeout=20m",
-		"-run=^"+strings.ReplaceAll(regexp.QuoteMeta(test), "/", "$/^")+"$", ".")
-	out, err := cmd.CombinedOutput()
-	if err == nil {
-		t.Fatalf("the test passes without the defence:\n%s", out)
-	}
-	t.Logf("%v of CPU time", (cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()).Round(time.Second))
-	return string(out)
 }

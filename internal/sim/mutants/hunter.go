@@ -32,29 +32,56 @@ import (
 var plantedBug, _ = strconv.Atoi(os.Getenv("PLANTED_BUG"))
 `
 
-// Hunter is a program that runs seeds with one of its bugs, or with none.
-type Hunter struct {
+// Program has several bugs, and runs with one of them, or with none.
+type Program struct {
 	binary string
 	bugs   []Bug
 }
 
+// Hunter is a program that runs seeds of the simulator.
+type Hunter struct{ Program }
+
 // Build compiles a hunter into dir. The bugs may change only the bodies of functions.
 func Build(ctx context.Context, root, dir string, bugs []Bug) (Hunter, error) {
-	h := Hunter{filepath.Join(dir, "hunt"), bugs}
+	p, err := compile(ctx, root, dir, bugs, "./internal/sim/mutants/hunt", "build")
+	return Hunter{p}, err
+}
+
+// BuildTests compiles the tests of a package, like "./spec", into dir. The bugs may change only the bodies of functions.
+func BuildTests(ctx context.Context, dir, pkg string, bugs []Bug) (Program, error) {
+	root, err := Root(ctx)
+	if err != nil {
+		return Program{}, err
+	}
+	return compile(ctx, root, dir, bugs, pkg, "test", "-c", "-vet=off")
+}
+
+// Command returns a command that runs the program. A bug is planted if the program has one of that name.
+func (p Program) Command(ctx context.Context, bug string, args ...string) *exec.Cmd {
+	number := 1 + slices.IndexFunc(p.bugs, func(has Bug) bool { return has.Name == bug })
+	cmd := exec.CommandContext(ctx, p.binary, args...)
+	cmd.Env = append(os.Environ(), "PLANTED_BUG="+strconv.Itoa(number))
+	return cmd
+}
+
+// compile builds a package with all the bugs. args are the first arguments of the go command.
+func compile(ctx context.Context, root, dir string, bugs []Bug, pkg string, args ...string) (Program, error) {
+	p := Program{filepath.Join(dir, "planted"), bugs}
 	texts, err := switched(root, bugs)
 	if err != nil {
-		return h, err
+		return p, err
 	}
-	list, err := writeOverlay(dir, "hunt", texts)
+	list, err := writeOverlay(dir, "planted", texts)
 	if err != nil {
-		return h, err
+		return p, err
 	}
-	build := exec.CommandContext(ctx, "go", "build", "-overlay", list, "-ldflags", "-s -w", "-o", h.binary, "./internal/sim/mutants/hunt")
+	args = append(args, "-overlay", list, "-ldflags", "-s -w", "-o", p.binary, pkg)
+	build := exec.CommandContext(ctx, "go", args...)
 	build.Dir = root
 	if out, err := build.CombinedOutput(); err != nil {
-		return h, fmt.Errorf("the planted bugs do not compile: %w\n%s", err, out)
+		return p, fmt.Errorf("the planted bugs do not compile: %w\n%s", err, out)
 	}
-	return h, nil
+	return p, nil
 }
 
 // source is a file, cut at the braces of its functions.
@@ -87,6 +114,9 @@ func switched(root string, bugs []Bug) (map[string]string, error) {
 	sources := map[string]source{}
 	cases := map[string][]string{} // by file and function
 	for number, b := range bugs {
+		if slices.ContainsFunc(bugs[:number], func(other Bug) bool { return other.Name == b.Name }) {
+			return nil, fmt.Errorf("two bugs are named %s, so only the first could be planted", b.Name)
+		}
 		texts, err := b.apply(root)
 		if err != nil {
 			return nil, err
@@ -135,9 +165,7 @@ func switched(root string, bugs []Bug) (map[string]string, error) {
 // Hunt runs so many seeds of a bug's plan, or until one fails. The bug is planted if the hunter has one of that name.
 func (h Hunter) Hunt(ctx context.Context, b Bug, first uint64, seeds int) (found.Found, error) {
 	var f found.Found
-	hunt := exec.CommandContext(ctx, h.binary, "-seed", strconv.FormatUint(first, 10), "-seeds", strconv.Itoa(seeds), "-eras", strconv.Itoa(b.Eras), "-plan", b.Plan)
-	number := 1 + slices.IndexFunc(h.bugs, func(has Bug) bool { return has.Name == b.Name })
-	hunt.Env = append(os.Environ(), "PLANTED_BUG="+strconv.Itoa(number))
+	hunt := h.Command(ctx, b.Name, "-seed", strconv.FormatUint(first, 10), "-seeds", strconv.Itoa(seeds), "-eras", strconv.Itoa(b.Eras), "-plan", b.Plan)
 	var stderr bytes.Buffer
 	hunt.Stderr = &stderr
 	out, err := hunt.Output()

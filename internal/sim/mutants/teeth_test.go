@@ -148,12 +148,8 @@ func TestPatchesFit(t *testing.T) {
 	if _, err := switched(root, Bugs()); err != nil {
 		t.Error(err)
 	}
-	names := map[string]bool{}
-	for _, b := range Bugs() {
-		if names[b.Name] {
-			t.Errorf("two bugs are called %s", b.Name)
-		}
-		names[b.Name] = true
+	if _, err := switched(root, []Bug{{Name: "twin"}, {Name: "twin"}}); err == nil {
+		t.Error("two bugs with the same name were accepted")
 	}
 	for old, want := range map[string]string{"no such text": "occurs 0 times", "type Quorum ": "outside the body"} {
 		if _, err := switched(root, []Bug{{Patches: patch(quorumFile, old, "type Other ")}}); err == nil || !strings.Contains(err.Error(), want) {
