@@ -128,7 +128,7 @@ var apart = []room{
 	{"bft/bfttest", "bft"},
 	{"coin/cointest", "bft coin/bls12381 coin"},
 	{"net/nettest", "freeport"},
-	{"testnet", "pace system bft batch coin store net net/nettest"},
+	{"testnet", "pace system badgerdir bft batch coin store net net/nettest"},
 	{"proctest", "net/nettest"},
 	{"access/certtest", ""},
 	{"site", ""},

@@ -17,6 +17,7 @@ import (
 	"github.com/dgraph-io/badger/v4"
 	"github.com/dgraph-io/badger/v4/options"
 
+	"abad/internal/badgerdir"
 	"abad/internal/pace"
 	"abad/internal/system"
 )
@@ -127,7 +128,8 @@ func openDatabase(dir string) (*database, error) {
 	o.InMemory, o.Logger = dir == "", d
 	o.BypassLockGuard = true // the store has the lock
 	o.NumCompactors, o.NumLevelZeroTablesStall = 0, 1<<30
-	o.MemTableSize, o.NumMemtables = memTable, 2
+	o.MemTableSize, o.NumMemtables = badgerdir.MemTableSize(dir, memTable), 2
+	o.BaseTableSize = o.MemTableSize / 4                      // it only sizes the buffer in which a table is built
 	o.ValueThreshold, o.ValueLogFileSize = 2*maxInline, 1<<20 // the value log stays empty
 	o.Compression, o.BlockCacheSize = options.None, 0         // blocks are read in place
 	o.DetectConflicts = false                                 // only one writes at a time

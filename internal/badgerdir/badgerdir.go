@@ -1,4 +1,5 @@
 // Package badgerdir prepares a directory of badger that a crash has left, and says how many inodes badger needs.
+// Tests also use it to choose a small memtable.
 package badgerdir
 
 import (

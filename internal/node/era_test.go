@@ -18,6 +18,7 @@ import (
 	"abad/internal/logsync"
 	"abad/internal/node/offline"
 	"abad/internal/replica"
+	"abad/internal/testnet"
 	"abad/internal/tier"
 	"abad/ledger"
 	"abad/store"
@@ -301,7 +302,7 @@ func (c *cluster) look(i int) offline.StoreState {
 // lose deletes the store of a stopped node, or replaces it by a backup.
 func (c *cluster) lose(i int, backup []byte) {
 	c.t.Helper()
-	c.confs[i].Dir, c.confs[i].First = c.t.TempDir(), false
+	c.confs[i].Dir, c.confs[i].First = testnet.StoreDir(c.t), false
 	if backup != nil {
 		if err := offline.Restore(c.confs[i].Dir, store.Options{}, bytes.NewReader(backup)); err != nil {
 			c.t.Fatal(err)

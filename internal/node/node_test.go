@@ -43,7 +43,7 @@ func newClusterWithDelay(t testing.TB, n int, delay time.Duration) *cluster {
 	for i := range n {
 		c.confs = append(c.confs, Config{
 			Self: bft.ID(i), Cluster: m.Cluster, Roster: m.Roster, Rules: bft.NewestRules,
-			NodeKey: m.NodeKeys[i], CoinKey: m.CoinKeys[i], Peers: m.Peers, Dir: t.TempDir(), First: true,
+			NodeKey: m.NodeKeys[i], CoinKey: m.CoinKeys[i], Peers: m.Peers, Dir: testnet.StoreDir(t), First: true,
 			Log:   slog.New(slog.NewTextHandler(testWriter{t, i}, &slog.HandlerOptions{Level: slog.LevelInfo})),
 			hooks: hooks{grace: time.Minute}, // the process does not end with the node
 		})

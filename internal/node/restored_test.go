@@ -18,6 +18,7 @@ import (
 	"abad/internal/node/signer"
 	"abad/internal/replica"
 	"abad/internal/statetest"
+	"abad/internal/testnet"
 	"abad/internal/wire"
 )
 
@@ -39,7 +40,7 @@ type incident struct {
 
 func newVoter(t *testing.T, conf Config) *voter {
 	v := &voter{t: t, conf: conf}
-	v.conf.Dir, v.conf.Observers.Journal = t.TempDir(), v
+	v.conf.Dir, v.conf.Observers.Journal = testnet.StoreDir(t), v
 	v.conf.BeforeWrite(func() error {
 		if v.writes--; v.writes == 0 {
 			return errors.New("the disk fails")

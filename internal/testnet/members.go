@@ -15,6 +15,7 @@ import (
 	"abad/batch"
 	"abad/bft"
 	"abad/coin"
+	"abad/internal/badgerdir"
 	"abad/net"
 	"abad/net/nettest"
 	"abad/store"
@@ -33,10 +34,20 @@ func (m Members) Links(id bft.ID) net.Config {
 	return net.Config{Self: id, Key: m.NodeKeys[id], Peers: m.Peers, Cluster: m.Cluster, Rules: bft.NewestRules, Log: slog.New(slog.DiscardHandler)}
 }
 
+// StoreDir returns a temporary directory in which a store is cheap to open. Benchmarks get an ordinary one, because
+// they must measure what the daemon does.
+func StoreDir(t testing.TB) string {
+	dir := t.TempDir()
+	if _, benchmark := t.(*testing.B); !benchmark {
+		t.Cleanup(badgerdir.UseSmallMemTable(dir))
+	}
+	return dir
+}
+
 // OpenStore returns an empty store, which is closed when the test ends.
 func OpenStore(t testing.TB) *store.Store {
 	t.Helper()
-	s, err := store.Open(t.TempDir(), store.Options{})
+	s, err := store.Open(StoreDir(t), store.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -48,7 +48,7 @@ func OpenNode(t testing.TB, m testnet.Members, i int, change func(*node.Config))
 	t.Helper()
 	conf := node.Config{
 		Self: bft.ID(i), First: true, Cluster: m.Cluster, Roster: m.Roster, Rules: bft.NewestRules,
-		NodeKey: m.NodeKeys[i], CoinKey: m.CoinKeys[i], Peers: m.Peers, Dir: t.TempDir(),
+		NodeKey: m.NodeKeys[i], CoinKey: m.CoinKeys[i], Peers: m.Peers, Dir: testnet.StoreDir(t),
 	}
 	if change != nil {
 		change(&conf)
