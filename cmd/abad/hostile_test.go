@@ -209,7 +209,7 @@ func TestHostileTexts(t *testing.T) {
 		}
 	}
 	refuses.Store(false)
-	if said := speak(t, "doctor", "--home", homes[0]); !strings.Contains(said, "computed only up to block 0: evil") {
+	if said := speak(t, "doctor", "--home", homes[0]); !strings.Contains(said, "they are unavailable: evil") {
 		t.Errorf("abad doctor leaves out the trouble with topics: %s", said)
 	}
 	var status api.Status

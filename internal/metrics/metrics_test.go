@@ -116,7 +116,7 @@ func TestStuckNode(t *testing.T) {
 	late := map[string]bool{}
 	driven := []string{
 		"abad_ready", "abad_nodes_seen", "abad_behind_blocks", "abad_catch_up_left_seconds", "abad_silent_epochs", "abad_open_epochs",
-		"abad_batches_held", "abad_batches_orphaned", "abad_peer_height", "abad_peer_certified_height",
+		"abad_batches_held", "abad_batches_orphaned", "abad_peer_height", "abad_peer_certified_height", "abad_topics_unavailable",
 	}
 	for _, name := range driven {
 		late[name] = true

@@ -83,7 +83,7 @@ func TestProblems(t *testing.T) {
 		}, "node 0 is not ready", 2, "broken, 2 problems: 2 of 4 nodes are unhealthy, and the cluster tolerates 1"},
 		{"no topics", func(s *Survey) {
 			s.Answers[2].Status.Topics = &api.TopicStatus{Trouble: "no records"}
-		}, "node 2 has no topics: no records", 0, "degraded, 1 problem: 1 more node may fail"},
+		}, "node 2 has no topics: no records", 1, "degraded, 1 problem: 1 more node may fail"},
 		{"uncertified", func(s *Survey) { s.Answers[0].Status.Height += MaxUncertified + 1 }, "node 0 has 129 blocks without a certificate", 1, ""},
 		{"uncertified at the limit", func(s *Survey) { s.Answers[0].Status.Height += MaxUncertified }, "", 0, ""},
 		{"liar seen by f+1", func(s *Survey) {
