@@ -31,9 +31,13 @@ var unserved = map[string][]string{
 	"112e69c": {"Openings", "TlogProof", "Fresh", "FreshStatus", "ProofAt", "Beacons", "TokenLists", "SendTokenLists"},
 	"34f4a9c": {"Fresh", "FreshStatus", "ProofAt", "Beacons", "TokenLists", "SendTokenLists"},
 	"9eec08b": {"Beacons", "TokenLists", "SendTokenLists"},
+	"c2a98e9": nil,
 }
 
-// topicMethods are served by no release, and say how to upgrade.
+// withoutTopics are the releases before topics.
+var withoutTopics = []string{"fb49bce", "112e69c", "34f4a9c", "9eec08b"}
+
+// topicMethods say how to upgrade from those.
 var topicMethods = []string{"Append", "AppendSigned", "TopicPage", "TopicPages", "Entries", "FollowTopic", "Topic", "Topics", "RawTopicRecords"}
 
 // Nodes and clients are updated one after the other. So if a node of a release does not know something in a request,
@@ -78,8 +82,8 @@ func TestNodesOfReleases(t *testing.T) {
 			if !errors.As(err, &answer) {
 				t.Fatalf("client.Client.%s: %v", method.Name, err)
 			}
-			serves := answer.Status == http.StatusTeapot
-			if ofTopics && method.Name != "RawTopicRecords" && !errors.Is(err, topic.ErrOldRules) || serves == (ofTopics || slices.Contains(missing, method.Name)) {
+			serves, tooOld := answer.Status == http.StatusTeapot, ofTopics && slices.Contains(withoutTopics, release)
+			if tooOld && method.Name != "RawTopicRecords" && !errors.Is(err, topic.ErrOldRules) || serves == (tooOld || slices.Contains(missing, method.Name)) {
 				t.Errorf("client.Client.%s with a node of release %s: works: %v: %v", method.Name, release, serves, err)
 			}
 		}

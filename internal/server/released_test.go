@@ -27,7 +27,7 @@ const anyKey = "pattern: changed from ^[0-9a-f]{32}$ to ^[ -~]{1,128}$"
 // anything, and require nothing more of a request.
 func TestReleasedDescriptions(t *testing.T) {
 	now := openapitest.Read(t, specFile)
-	for _, release := range []string{"fb49bce", "112e69c", "34f4a9c", "9eec08b"} {
+	for _, release := range []string{"fb49bce", "112e69c", "34f4a9c", "9eec08b", "c2a98e9"} {
 		then := openapitest.Read(t, "../../testdata/releases/"+release+"/openapi.json")
 		if err := then.Validate(); err != nil {
 			t.Fatalf("release %s: %v", release, err)
