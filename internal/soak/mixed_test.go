@@ -54,11 +54,16 @@ func newRelease(commit string, rules bft.Rules) release {
 	})}
 }
 
-// withReleases runs a test with each release.
+// withReleases runs a test with each release. Only the last one is built for every commit.
 func withReleases(t *testing.T, test func(*testing.T, release)) {
 	t.Parallel()
-	for _, r := range releases {
+	for i, r := range releases {
 		t.Run(r.commit, func(t *testing.T) {
+			if i == 0 {
+				tier.Slow(t)
+			} else {
+				tier.Release(t)
+			}
 			t.Parallel()
 			test(t, r)
 		})
@@ -163,7 +168,6 @@ func (l *load) oldClient(old string, node int) {
 // An old node among new ones, under load by old and new clients, while nodes are killed now and then.
 // It decides, agrees and attests with the others, and all have one log with every acknowledged value once.
 func TestOneOldNode(t *testing.T) {
-	tier.Slow(t)
 	withReleases(t, oneOldNode)
 }
 
@@ -276,7 +280,6 @@ func (m *mixed) together(name string) {
 
 // Members found a cluster with programs of two releases.
 func TestFoundersOfTwoReleases(t *testing.T) {
-	tier.Slow(t)
 	withReleases(t, foundersOfTwoReleases)
 }
 
@@ -312,7 +315,6 @@ func foundersOfTwoReleases(t *testing.T, earlier release) {
 // need nothing but patience. Then a change of the key brings the new rules, and topics. If the release has topics
 // already, they work at every step.
 func TestRollingUpgrade(t *testing.T) {
-	tier.Slow(t)
 	withReleases(t, rollingUpgrade)
 }
 
@@ -395,7 +397,6 @@ func rollingUpgrade(t *testing.T, earlier release) {
 // Hosts are upgraded one after the other, and those of 112e69c then change their rules. All along they have one state, also
 // after refused commands, and serve the clients of both releases. At the end, one of them reads the whole log again.
 func TestRollingUpgradeOfHosts(t *testing.T) {
-	tier.Slow(t)
 	withReleases(t, rollingUpgradeOfHosts)
 }
 

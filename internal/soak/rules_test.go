@@ -21,7 +21,7 @@ import (
 // A cluster of 34f4a9c is upgraded node by node, and gets the newest rules with abad member renew. At each step it takes new values
 // with all kinds of ids, and gets all earlier ones again.
 func TestNoValueIsRepeatedAcrossRules(t *testing.T) {
-	tier.Slow(t)
+	tier.Release(t)
 	t.Parallel()
 	m := newMixed(t, releaseOf(t, "34f4a9c"))
 	m.startAll()
