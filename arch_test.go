@@ -15,6 +15,8 @@ import (
 	"testing"
 
 	"golang.org/x/tools/go/packages"
+
+	"abad/internal/tier"
 )
 
 // room is a package, and those of this module that it may import. Paths are without "internal/".
@@ -245,6 +247,7 @@ var owners = map[string][]string{
 
 // A part gets what it needs, and not its owner. The driver is a part of the node, and an owner itself.
 func TestPartsDoNotHoldTheirOwner(t *testing.T) {
+	tier.Slow(t)
 	for name, p := range load(t, read, slices.Collect(maps.Keys(owners))) {
 		scope := p.Types.Scope()
 		for i, owner := range owners[name] {
@@ -266,6 +269,7 @@ func TestPartsDoNotHoldTheirOwner(t *testing.T) {
 
 // In the node, only the files legacy*.go compare protocol versions.
 func TestOnlyLegacyFilesChooseByVersion(t *testing.T) {
+	tier.Slow(t)
 	found := false
 	for _, p := range load(t, read, []string{"internal/node/..."}) {
 		for _, file := range p.Syntax {
@@ -311,6 +315,7 @@ func TestProtocolsArePure(t *testing.T) {
 
 // The check finds each of these in packages that may have them.
 func TestImpureIsFound(t *testing.T) {
+	tier.Slow(t)
 	found := map[string]bool{}
 	for _, p := range load(t, read, []string{"net", "internal/node/mempool", "internal/pace"}) {
 		for _, file := range p.Syntax {

@@ -10,6 +10,7 @@ import (
 	"abad/bft"
 	"abad/bft/bfttest"
 	"abad/coin/cointest"
+	"abad/internal/tier"
 	"abad/rbc"
 )
 
@@ -170,6 +171,7 @@ func TestDelaysWithSuspects(t *testing.T) {
 // or theirs to a few nodes only. Every node must get the same slots and headers, at
 // least n-f of them (n-2f with suspects), and no header that its correct proposer did not send.
 func TestRandomRuns(t *testing.T) {
+	tier.Slow(t)
 	smallest, equivocated := 0, 0
 	for seed := range uint64(800) {
 		r := rand.New(rand.NewPCG(seed, 3))

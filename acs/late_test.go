@@ -5,11 +5,13 @@ import (
 	"testing"
 
 	"abad/bft"
+	"abad/internal/tier"
 	"abad/rbc"
 )
 
 // The message delays of the package comment, in lock-step.
 func TestDelays(t *testing.T) {
+	tier.Slow(t)
 	for _, n := range []int{4, 7, 16} {
 		f := (n - 1) / 3
 		for _, c := range []struct{ silent, reached, want int }{{0, 0, 3}, {1, 0, 4}, {f, 0, 4}, {f, 1, 8}} {

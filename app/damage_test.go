@@ -216,6 +216,7 @@ func TestAChangedByte(t *testing.T) {
 
 // A merge gives a changed byte a good checksum. What is left is a record that is wrong, gone, older or new.
 func TestDamageThatBadgerDoesNotSee(t *testing.T) {
+	tier.Slow(t)
 	s := newSpecimen(t)
 	count := ofApp + "count/user1"
 	for name, change := range map[string]func(*badger.Txn, *Machine) error{

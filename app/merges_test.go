@@ -10,6 +10,8 @@ import (
 
 	"github.com/dgraph-io/badger/v4"
 	"github.com/dgraph-io/badger/v4/table"
+
+	"abad/internal/tier"
 )
 
 func coldKey(i int) string { return fmt.Sprintf("%scold/%05d%s", ofApp, i, strings.Repeat("x", 200)) }
@@ -61,6 +63,7 @@ func rebuilds(t *testing.T, dir string, lost bool) {
 
 // The records and the checksums lose the same keys: none, the old ones, or all.
 func TestAMergeLosesTablesOfARunningHost(t *testing.T) {
+	tier.Slow(t)
 	for lost := range uint64(3) {
 		t.Run(fmt.Sprint(lost), func(t *testing.T) {
 			m := withColdKeys(t)
@@ -92,6 +95,7 @@ func TestAMergeLosesTablesOfARunningHost(t *testing.T) {
 
 // Nobody watches the merge, as under an earlier release. The first one wrote no total.
 func TestAMergeLosesTablesBeforeAStart(t *testing.T) {
+	tier.Slow(t)
 	for _, total := range []bool{true, false} {
 		for lost := range uint64(3) {
 			t.Run(fmt.Sprint(lost, total), func(t *testing.T) {

@@ -20,6 +20,7 @@ import (
 	"abad/client"
 	"abad/internal/codec"
 	"abad/internal/liar"
+	"abad/internal/tier"
 )
 
 func serve(t *testing.T, handler http.Handler) string {
@@ -42,6 +43,7 @@ func endless(head string) http.HandlerFunc {
 
 // A new host takes no more than the cluster attests, and nothing else from the head of a snapshot than its height.
 func TestRestoreFromALiar(t *testing.T) {
+	tier.Slow(t)
 	conf := client.Config{URL: cluster(t, 1)[0]}
 	honest, _ := startHost(t, tally{}, Options{Node: conf})
 	alice := NewSession(newKey(t), honest)

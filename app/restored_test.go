@@ -18,6 +18,7 @@ import (
 	"abad/bft"
 	"abad/coin"
 	"abad/internal/statetest"
+	"abad/internal/tier"
 )
 
 // whims does what it draws from each call, and keeps a hash of all calls in their order.
@@ -193,6 +194,7 @@ func (w *twin) recalls(ran *twin, b Block, signed map[numberOf]uint64) {
 // Two hosts apply the same log. One of them begins again and again: with its database, also in the middle of a block;
 // with the other's snapshot; or with an earlier state of its own.
 func TestRestoredEqualsRanThrough(t *testing.T) {
+	tier.Slow(t)
 	defer func(commit, displaced int) { commitAfter, maxDisplaced = commit, displaced }(commitAfter, maxDisplaced)
 	var keys []*coin.Key // by era
 	for era := range byte(3) {

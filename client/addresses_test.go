@@ -17,6 +17,7 @@ import (
 	"abad/api"
 	"abad/client"
 	"abad/internal/server/apitest"
+	"abad/internal/tier"
 )
 
 func ipOf(i int) netip.Addr { return netip.AddrFrom4([4]byte{192, 0, 2, byte(i)}) }
@@ -37,6 +38,7 @@ func naming(t *testing.T, conf client.Config, nodes ...http.Handler) (*client.Cl
 }
 
 func TestMovesOnWithinAName(t *testing.T) {
+	tier.Slow(t)
 	for fault, bad := range badAddresses {
 		for name, job := range jobs {
 			if strings.HasPrefix(name, "Submit") && (fault == "has pruned" || fault == "says 403" || strings.HasPrefix(fault, "is a proxy") || fault == "is older") {

@@ -19,6 +19,7 @@ import (
 	"abad/client"
 	"abad/internal/server"
 	"abad/internal/server/apitest"
+	"abad/internal/tier"
 )
 
 // valuesOf reads the values of a submission.
@@ -82,6 +83,7 @@ func fit(rest http.HandlerFunc) http.Handler {
 
 // The first of four nodes refuses each value, and takes it or not. Each call puts its values into the log once.
 func TestOneNodeCannotRepeatOrDenyAValue(t *testing.T) {
+	tier.Slow(t)
 	ab := [][]byte{[]byte("a"), []byte("b")}
 	single := func(r client.Receipt, err error) []client.Answer { return []client.Answer{{Receipt: r, Err: err}} }
 	calls := map[string]func(context.Context, *client.Client) []client.Answer{

@@ -16,6 +16,7 @@ import (
 	"abad/bft"
 	"abad/client"
 	"abad/internal/testnet"
+	"abad/internal/tier"
 )
 
 // dated gives a node a clock that is ahead by so much.
@@ -168,6 +169,7 @@ func TestIDWaitsForANode(t *testing.T) {
 }
 
 func TestWrongClockWithRealNodes(t *testing.T) {
+	tier.Slow(t)
 	ctx := t.Context()
 	var urls []string
 	for _, home := range must(abad.NewCluster(t.TempDir(), 4)) {

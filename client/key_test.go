@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"abad/client"
+	"abad/internal/tier"
 )
 
 // forger returns a node whose links lead from the present key of another one to keys of its own. Former members
@@ -22,6 +23,7 @@ func (e *eras) forger() *eras {
 
 // The faulty node is the fastest. The client is given the retired key, or has learned it while it was the present one.
 func TestRetiredKeyLeadsToNoOther(t *testing.T) {
+	tier.Slow(t)
 	synctest.Test(t, func(t *testing.T) {
 		e := newEras(t, 4)
 		first, forger, behind := e.key(), e.forger(), &eras{nodes: 4, rules: 1, keys: e.keys}

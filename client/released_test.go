@@ -46,7 +46,7 @@ func TestNodesOfReleases(t *testing.T) {
 	signer, entry := writerNumber(1), topic.Entry{Cluster: bft.Hash{1}, Topic: "info", Value: []byte("value")}
 	signed, _ := topic.Sign(signer, entry)
 	arguments := []any{
-		signer, entry, signed, api.TopicQuery{Topic: "info"}, api.TokenLists{},
+		signer, entry, signed, api.TopicQuery{Topic: "info"}, api.TokenLists{Lists: [][]byte{}},
 		t.Context(), []byte("value"), "info", client.NewID(), client.Position{Block: 1}, 1, uint64(1), time.Second, true, io.Discard,
 		new(coin.PublicKey), batch.Value{}, []string{strings.Repeat("0", 80)}, [][]byte{[]byte("a"), []byte("b")},
 		[]batch.Value{{ID: client.NewID(), Payload: []byte("a")}, {ID: client.NewID(), Payload: []byte("b")}},

@@ -25,6 +25,7 @@ import (
 	"abad/internal/server"
 	"abad/internal/server/apitest"
 	"abad/internal/testnet"
+	"abad/internal/tier"
 	"abad/proof"
 	"abad/topic"
 )
@@ -91,6 +92,7 @@ func awaitReady(t *testing.T, urls []string) {
 }
 
 func TestALyingNodeIsCaught(t *testing.T) {
+	tier.Slow(t)
 	cluster := apitest.StartCluster(t, 4, serveKey)
 	awaitReady(t, cluster.URLs)
 	key, _ := coin.ParsePublicKey(cluster.Nodes[0].PublicKey())
@@ -166,6 +168,7 @@ func TestALyingNodeIsCaught(t *testing.T) {
 
 // One of the two racers asks a node that tells everybody that they have won.
 func TestEachRaceHasOneWinner(t *testing.T) {
+	tier.Slow(t)
 	cluster := apitest.StartCluster(t, 4, serveKey)
 	awaitReady(t, cluster.URLs)
 	flatterer := doctoring(t, cluster.URLs[0], http.MethodPost, func(a *api.Appended) { a.Receipts[0].Outcome, a.Receipts[0].Number = api.EntryAppended, 1 })

@@ -20,6 +20,7 @@ import (
 	"abad/internal/server"
 	"abad/internal/server/apitest"
 	"abad/internal/testnet"
+	"abad/internal/tier"
 )
 
 // wires is [hosts] with answers that arrive piece by piece.
@@ -227,6 +228,7 @@ var jobs = map[string]func(context.Context, *client.Client, *apitest.Log) error{
 }
 
 func TestMovesOn(t *testing.T) {
+	tier.Slow(t)
 	for fault, bad := range badAddresses {
 		for name, job := range jobs {
 			for _, addresses := range []int{2, 4} {
@@ -267,6 +269,7 @@ func TestTwoAddressesHang(t *testing.T) {
 
 // A stream leaves a node that falls out while the log is idle.
 func TestIdleStreamMovesOn(t *testing.T) {
+	tier.Slow(t)
 	synctest.Test(t, func(t *testing.T) {
 		log := logOf(t, "a")
 		c, notices := touring(t, unconfirmed(logOf(t, "a")), nodeWith(log))

@@ -17,6 +17,7 @@ import (
 	"abad/bft"
 	"abad/coin/bls12381"
 	"abad/internal/codec"
+	"abad/internal/tier"
 )
 
 // seeded is a dealer's randomness that a test can repeat.
@@ -116,6 +117,7 @@ func TestKeyNeedsItsOwnSecret(t *testing.T) {
 }
 
 func TestGroupEncodings(t *testing.T) {
+	tier.Slow(t)
 	rapid.Check(t, func(t *rapid.T) {
 		n := rapid.IntRange(1, 9).Draw(t, "n")
 		group, _, err := Deal(n, rapid.IntRange(1, n).Draw(t, "threshold"), seeded(rapid.Byte().Draw(t, "seed")))

@@ -7,6 +7,7 @@ import (
 
 	"abad/batch"
 	"abad/bft"
+	"abad/internal/tier"
 )
 
 // The clocks of the client and of nodes 0 to 2 are right. The network stalls for ten seconds after nodes 0 and 1 have
@@ -57,6 +58,7 @@ func TestOneLiarRepeatsNoValue(t *testing.T) {
 // The same with the default limits, for the memory alone. The faulty node fills four blocks, so that
 // the log forgets.
 func TestOneLiarRepeatsNoValueWithDefaultLimits(t *testing.T) {
+	tier.Slow(t)
 	q, err := bft.NewQuorum(4)
 	if err != nil {
 		t.Fatal(err)
@@ -106,6 +108,7 @@ func TestOneLiarRepeatsNoValueWithDefaultLimits(t *testing.T) {
 // Whatever the clocks say, no value whose id has a time or a height is in the log twice, and a restart changes nothing.
 // Such a height is in the field of the time, after twelve 1 bits. Clients with a fresh one are never refused.
 func TestNoClockRepeatsAValue(t *testing.T) {
+	tier.Slow(t)
 	const start, hour, heights = 1_800_000_000_000, 3_600_000, 0xfff << 36
 	var taken, twice [2]int // with a time, with a height
 	refused, differ := 0, 0

@@ -332,6 +332,7 @@ func TestMessagesOutsideTheWindow(t *testing.T) {
 // A block has limits. Batches beyond them go into the next one, and all nodes agree on
 // where the block ends.
 func TestBlockLimits(t *testing.T) {
+	tier.Slow(t)
 	w := newWorld(t, 1, 1)
 	want := 0
 	for i := range uint64(5) {

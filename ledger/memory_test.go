@@ -10,11 +10,13 @@ import (
 
 	"abad/batch"
 	"abad/bft"
+	"abad/internal/tier"
 )
 
 // The index behaves like Go's map. Values come, are repeated and fall out, and the
 // places begin just before they wrap around.
 func TestMemoryIsAMap(t *testing.T) {
+	tier.Slow(t)
 	const Window = 1024
 	limits := Limits{Blocks: Window, Values: 1 << 20, Span: 1}
 	rapid.Check(t, func(t *rapid.T) {

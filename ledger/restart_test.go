@@ -9,6 +9,7 @@ import (
 	"abad/batch"
 	"abad/bft"
 	"abad/internal/statetest"
+	"abad/internal/tier"
 )
 
 const (
@@ -98,6 +99,7 @@ func TestRestartMakesTheSameBlock(t *testing.T) {
 
 // The same with the default limits. Each block has 65,536 values, and one in block 1 is from a fast clock.
 func TestRestartWithDefaultLimits(t *testing.T) {
+	tier.Slow(t)
 	const each = 1 << 16
 	var limits Limits
 	limits.setDefaults()
@@ -130,6 +132,7 @@ func TestRestartWithDefaultLimits(t *testing.T) {
 // clocks of the nodes and those of the clients are drawn together. Now and then the restored ledger takes over,
 // and it must go on like one that never stopped.
 func TestRestoredEqualsRanThrough(t *testing.T) {
+	tier.Slow(t)
 	var carried, crowded, partial, ahead int
 	for seed := range uint64(16) {
 		r := rand.New(rand.NewPCG(seed, 1))

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"abad/bft"
+	"abad/internal/tier"
 )
 
 func TestBlocksHaveNoGap(t *testing.T) {
@@ -116,6 +117,7 @@ func TestBlocksTogether(t *testing.T) {
 }
 
 func TestLimitsOfOneWrite(t *testing.T) {
+	tier.Slow(t)
 	s := open(t, t.TempDir(), Options{})
 	digests := make([]bft.Hash, MaxTaken+1)
 	records := make([]Record, len(digests))

@@ -11,6 +11,7 @@ import (
 
 	"abad/bft"
 	"abad/internal/codec"
+	"abad/internal/tier"
 )
 
 // oldSteps is the number of steps (see [writeStep]) in the stores of these tests.
@@ -47,6 +48,7 @@ func copySteps(from, to *Store) error {
 // Open converts an old store, and leaves the old one beside it. Wherever a crash comes, the next Open finishes that,
 // and meanwhile nobody takes the store for a missing one.
 func TestConvert(t *testing.T) {
+	tier.Slow(t)
 	dir := firstStore(t)
 	if _, err := Open(dir, Options{Log: quiet}); !errors.Is(err, ErrVersion) {
 		t.Fatalf("nobody says how to convert it: %v", err)

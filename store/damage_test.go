@@ -150,6 +150,7 @@ func TestLostRecordsAreRebuiltOnce(t *testing.T) {
 }
 
 func TestADeletedFile(t *testing.T) {
+	tier.Slow(t)
 	from, m := stocked(t)
 	for _, name := range filesOf(t, from) {
 		dir := crash(t, from)

@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"abad/bft"
+	"abad/internal/tier"
 )
 
 func TestNoWriteAfterTheFirstFailure(t *testing.T) {
@@ -108,6 +109,7 @@ func TestStoreFailsBeforeTheDiskIsFull(t *testing.T) {
 
 // If badger cannot make a table, it tries again for ever. The store closes all the same, and can be opened meanwhile.
 func TestBadgerCannotBeClosed(t *testing.T) {
+	tier.Slow(t)
 	dir := t.TempDir()
 	s := open(t, dir, Options{})
 	d := putBatch(t, s, 1, 5000)

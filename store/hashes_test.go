@@ -5,10 +5,13 @@ import (
 	"path/filepath"
 	"slices"
 	"testing"
+
+	"abad/internal/tier"
 )
 
 // The index finds all that it was given, through flushes and merges, in few runs.
 func TestHashes(t *testing.T) {
+	tier.Slow(t)
 	const keys = 20_000
 	x := (&hashes{disk: disk{dir: t.TempDir()}, stop: noRest}).scratch(hashesDir)
 	defer x.close()

@@ -173,6 +173,7 @@ func TestInterruptedRestore(t *testing.T) {
 
 // If the system refuses access to a file, the store does not report damage.
 func TestRefusedAccessIsNotDamage(t *testing.T) {
+	tier.Slow(t)
 	from, m := stocked(t)
 	for _, name := range filesOf(t, from) {
 		dir := crash(t, from)

@@ -22,6 +22,7 @@ func valueBytes(t *testing.T, s *Store) int64 {
 
 // Pruning frees the space at once, without further writes, whether the blocks are folded or not.
 func TestPruningFreesTheSpace(t *testing.T) {
+	tier.Slow(t)
 	if runtime.GOOS != "linux" {
 		tier.Lacks(t, "holes in files")
 	}
@@ -96,6 +97,7 @@ func TestDropBlocksKeepsSome(t *testing.T) {
 
 // Programs that drop batches one by one get their space back too.
 func TestDroppedBatchesGiveTheirRoomBack(t *testing.T) {
+	tier.Slow(t)
 	if runtime.GOOS != "linux" {
 		tier.Lacks(t, "holes in files")
 	}

@@ -10,6 +10,7 @@ import (
 
 	"abad/app"
 	"abad/app/apptest"
+	"abad/internal/tier"
 )
 
 var users = []string{"alice", "bob", "carol"}
@@ -21,6 +22,7 @@ func orders(r *rand.Rand) (from string, body any) {
 }
 
 func TestCheck(t *testing.T) {
+	tier.Slow(t)
 	apptest.Check(t, func() app.App { return purse{} }, orders, func(v app.View) error {
 		for user, n := range purses.All(v) {
 			if n < 0 {

@@ -149,6 +149,7 @@ func TestBenchOfARunningCluster(t *testing.T) {
 }
 
 func TestBenchUsage(t *testing.T) {
+	tier.Slow(t)
 	for _, args := range [][]string{
 		{"--kill", "3"}, {"--kill", "4@1"}, {"--kill", "3@99"}, {"--stop", "x@1"}, {"--loss", "2"}, {"--loss", "101%"}, {"--loss", "x"}, {"--bandwidth", "-1"}, {"--bandwidth", "x"},
 		{"--delay", "-1s"}, {"--delay", "1ms", "--matrix", "regions"}, {"--rate", "-1"}, {"--size", "0"}, {"--seconds", "0"},

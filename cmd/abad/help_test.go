@@ -15,6 +15,7 @@ import (
 
 // `abad help COMMAND` and `abad COMMAND --help` list all flags and subcommands.
 func TestHelpNamesEveryOption(t *testing.T) {
+	tier.Slow(t)
 	var look func(path []string, commands []*cli.Command)
 	look = func(path []string, commands []*cli.Command) {
 		for _, c := range commands {

@@ -25,6 +25,7 @@ import (
 	"abad/bft"
 	"abad/internal/freeport"
 	"abad/internal/home"
+	"abad/internal/tier"
 	"abad/topic"
 	"abad/topic/sshkey"
 )
@@ -126,6 +127,7 @@ func speak(t *testing.T, args ...string) string {
 
 // No command lets a node or a file control the terminal, or begin a line.
 func TestHostileTexts(t *testing.T) {
+	tier.Slow(t)
 	dir := t.TempDir()
 	port, err := freeport.Reserve(3)
 	if err != nil {

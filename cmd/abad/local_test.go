@@ -61,6 +61,7 @@ func abad(t *testing.T, args ...string) string {
 
 // After an interrupt, the demo ends at once with a message, and leaves no files.
 func TestDemoInterrupted(t *testing.T) {
+	tier.Slow(t)
 	for range 5 {
 		if interruptedDemo(t) {
 			return

@@ -12,6 +12,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -23,6 +24,7 @@ import (
 	"abad/internal/access/certtest"
 	"abad/internal/freeport"
 	"abad/internal/lab"
+	"abad/internal/tier"
 	"abad/seal"
 )
 
@@ -34,7 +36,20 @@ func TestMain(m *testing.M) {
 
 // TestScripts runs the transcripts in testdata/script. They show the output of each
 // command, also for wrong input.
-func TestScripts(t *testing.T) { testscript.Run(t, scriptsIn("testdata/script")) }
+func TestScripts(t *testing.T) {
+	scripts := scriptsIn("testdata/script")
+	setup := scripts.Setup
+	scripts.Setup = func(env *testscript.Env) error {
+		if t := env.T().(testing.TB); !slices.Contains(quickScripts, filepath.Base(t.Name())) {
+			tier.Slow(t)
+		}
+		return setup(env)
+	}
+	testscript.Run(t, scripts)
+}
+
+// quickScripts start at most one node.
+var quickScripts = strings.Fields("completion deprecated generals help member newer sim single start usage")
 
 func scriptsIn(dir string) testscript.Params {
 	return testscript.Params{

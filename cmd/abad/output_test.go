@@ -16,6 +16,7 @@ import (
 
 	"abad/internal/access"
 	"abad/internal/home"
+	"abad/internal/tier"
 )
 
 type fullDisk struct{}
@@ -61,6 +62,7 @@ func TestFailedResultsKeepTheOldFile(t *testing.T) {
 
 // No command repeats a secret, in whichever flag, variable or argument it stands.
 func TestNoSecretIsRepeated(t *testing.T) {
+	tier.Slow(t)
 	token := string(access.NewToken())
 	t.Chdir(t.TempDir())
 	var try func(names []string, commands []*cli.Command)

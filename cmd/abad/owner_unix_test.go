@@ -19,6 +19,7 @@ import (
 
 // If root writes into the home of another user, that user still owns all files.
 func TestRootLeavesAHomeToItsOwner(t *testing.T) {
+	tier.Slow(t)
 	if os.Geteuid() != 0 {
 		tier.Lacks(t, "root")
 	}

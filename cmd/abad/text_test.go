@@ -9,6 +9,7 @@ import (
 
 	"abad/api"
 	"abad/batch"
+	"abad/internal/tier"
 )
 
 func TestFlagsFirst(t *testing.T) {
@@ -45,6 +46,7 @@ func TestPlain(t *testing.T) {
 // A line can be as long as the largest value. A longer one is refused without keeping
 // it in memory, and the next line is read normally. Blank lines are no values. A \r within a line is data.
 func TestLines(t *testing.T) {
+	tier.Slow(t)
 	long := strings.Repeat("x", batch.MaxSize-1) // with its line feed it has the largest size
 	input := "\ufeffone\r\n\r\n \u00a0\n10%\r20%\n" + long + "\n" + long + "y\n" + " last "
 	var got []string

@@ -80,6 +80,7 @@ func TestLaws(t *testing.T) {
 }
 
 func TestPairingIsBilinear(t *testing.T) {
+	tier.Slow(t)
 	suite := Suite{}
 	rapid.Check(t, func(t *rapid.T) {
 		a, b := drawScalar(t, "a"), drawScalar(t, "b")

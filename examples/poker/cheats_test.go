@@ -151,6 +151,7 @@ func TestBadEnvelope(t *testing.T) {
 
 // What is no envelope is refused at once, and the clock runs on.
 func TestNoEnvelope(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := newClub(t, "ann bob")
 	c.playTo(dealing)

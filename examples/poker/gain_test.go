@@ -15,6 +15,7 @@ import (
 // Cid has 20 chips, seals a wrong share of the river, and folds. One of the others is a partner, bets everything on the worse cards, and
 // is called.
 func TestALoserCannotVoidAHand(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := newClub(t, "ann bob cid:20")
 	c.playToTurn(dealing, "cid")

@@ -191,6 +191,7 @@ func TestTables(t *testing.T) {
 
 // A table whose clock has just run out is not deserted, and one that everybody has left goes when its wake-up has come.
 func TestTableInUse(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := newClub(t, "ann bob cid")
 	c.playToTurn(betting, "bob")

@@ -120,6 +120,7 @@ func (h *history) serves(f *Follower, first, last uint64) {
 
 // A follower is down until its source has pruned the blocks after its last one.
 func TestGap(t *testing.T) {
+	tier.Slow(t)
 	for name, c := range map[string]struct {
 		headers               uint64
 		skipped, partlyFilled string
@@ -205,6 +206,7 @@ func (h *history) provesAlone(dir string, last uint64) {
 
 // A follower has stored a part of an offer, without the certificate at its end. The blocks after that part may never come.
 func TestBlocksBeforeTheirCertificate(t *testing.T) {
+	tier.Slow(t)
 	h := newHistory(t, 24)
 	conf := config(t, h.Cluster, h.spoiling(14))
 	f, err := New(conf)

@@ -12,12 +12,14 @@ import (
 	"abad/bft"
 	"abad/client"
 	"abad/internal/server/apitest"
+	"abad/internal/tier"
 	"abad/seal"
 )
 
 // A follower shows the same texts as the nodes, whatever its first peer says of openings. It keeps them, and gives them
 // to other followers.
 func TestOpenings(t *testing.T) {
+	tier.Slow(t)
 	c := apitest.StartCluster(t, 4, nil)
 	key, height := config(t, c).Keys.Present, uint64(0)
 	for _, text := range texts("bid", 3) {

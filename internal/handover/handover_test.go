@@ -181,6 +181,7 @@ func (v *vote) checkTermination(stances []Stance) error {
 // The era ends at any point of a vote. Whatever the nodes have kept of it, a decision holds. With this release's journals
 // the vote also ends, whatever the faulty nodes claim.
 func TestAVoteIsCutOffAnywhere(t *testing.T) {
+	tier.Slow(t)
 	kept := map[string]func(v *vote, i int) Stance{
 		"a journal without the node's shares": func(v *vote, i int) Stance {
 			own := func(e decision.Entry) bool { return int(e.From) == i && e.Msg.Kind == aba.Share }

@@ -221,6 +221,7 @@ func TestRestartsLeaveFewRuns(t *testing.T) {
 }
 
 func TestWhatIsDamagedIsBuiltAgain(t *testing.T) {
+	tier.Slow(t)
 	for name, damage := range map[string]func(r *rig, path string){
 		"deleted":         func(r *rig, _ string) { os.RemoveAll(r.dir) },
 		"one run deleted": func(_ *rig, path string) { os.Remove(path) },

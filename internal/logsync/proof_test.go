@@ -9,6 +9,7 @@ import (
 	"abad/bft"
 	"abad/coin"
 	"abad/internal/logstore"
+	"abad/internal/tier"
 	"abad/ledger"
 )
 
@@ -38,6 +39,7 @@ func TestCertificatesAreLeftOut(t *testing.T) {
 
 // An archive has the first blocks of a retired key, and then a gap or its end. Only the present key can vouch for them.
 func TestRetiredKeyBeforeAGap(t *testing.T) {
+	tier.Slow(t)
 	testRetiredKey(t, Gone{First: 8000, Err: errors.New("pruned")})
 	testRetiredKey(t, nil)
 }

@@ -18,6 +18,7 @@ import (
 	"abad/internal/node/attester"
 	"abad/internal/node/peers"
 	"abad/internal/outcome"
+	"abad/internal/tier"
 	"abad/internal/wire"
 	"abad/net"
 	"abad/seal"
@@ -119,6 +120,7 @@ func (s scene) opened(node int, height uint64) func(context.Context) error {
 }
 
 func TestNothingWaitsForAFrozenPeer(t *testing.T) {
+	tier.Slow(t)
 	inDelays(t, "node 3", func(t *testing.T, s scene) {
 		s.network.Set(3, frozen)
 		n := s.nodes[0]
@@ -157,6 +159,7 @@ func TestLateStatement(t *testing.T) {
 
 // Node 0 needs one more share, and none of its peers is there. Then one comes back.
 func TestPeerThatComesBackIsAsked(t *testing.T) {
+	tier.Slow(t)
 	for _, how := range []absence{frozen, cutOff} {
 		inDelays(t, string(how), func(t *testing.T, s scene) {
 			s.says("x", "v", 0, 1)

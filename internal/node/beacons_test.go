@@ -21,6 +21,7 @@ import (
 	"abad/internal/codec"
 	"abad/internal/logstore"
 	"abad/internal/node/peers"
+	"abad/internal/tier"
 	"abad/internal/wire"
 	"abad/ledger"
 	"abad/store"
@@ -192,6 +193,7 @@ func TestBeaconsAreMadeInGroups(t *testing.T) {
 
 // Wherever a faulty node is in the line, the others get the true beacons.
 func TestBeaconsBesideAFaultyNode(t *testing.T) {
+	tier.Slow(t)
 	for name, tt := range map[string]struct {
 		answer func(context.Context, byte, func() ([]byte, error)) ([]byte, error)
 		faulty int
@@ -220,6 +222,7 @@ func TestBeaconsBesideAFaultyNode(t *testing.T) {
 
 // Peers of an earlier release give shares only for one block at a time, and none for the last one of an era. It ends all the same.
 func TestBeaconsAmongReleasedPeers(t *testing.T) {
+	tier.Slow(t)
 	inBubble(t, func(t *testing.T) {
 		c := newCluster(t, 4)
 		c.onBeaconRequests(asReleased, 0, 1, 2, 3)
@@ -265,6 +268,7 @@ func TestBeaconsAfterAllHaveStopped(t *testing.T) {
 // An era ends only when its beacons are stored. So they outlive the key, however soon it is given up, and a node that has lost
 // its store gets them.
 func TestBeaconsOutliveTheKey(t *testing.T) {
+	tier.Slow(t)
 	inBubble(t, func(t *testing.T) {
 		before := newCluster(t, 4)
 		before.startAll()

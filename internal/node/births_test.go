@@ -199,6 +199,7 @@ func TestNoPromiseForARefusedValue(t *testing.T) {
 
 // The clock of a node without links does not get into its ids: not before the first block, and not after a restart.
 func TestIDsOfANodeThatIsCutOff(t *testing.T) {
+	tier.Slow(t)
 	for _, off := range []time.Duration{8 * time.Hour, -8 * time.Hour} {
 		c := newCluster(t, 4)
 		c.confs[0].hooks.now = func() time.Time { return time.Now().Add(off) }

@@ -190,6 +190,7 @@ func TestServeBlocks(t *testing.T) {
 // member that is faulty can offer it to a new one. But f+1 present members have to sign it, or it has to
 // lead to the end of the era.
 func TestAnotherPast(t *testing.T) {
+	tier.Slow(t)
 	inBubble(t, func(t *testing.T) {
 		before, c := newCluster(t, 3), newCluster(t, 4)
 		past, other := before.forge(logsync.OfferBlocks+40, 10), before.forge(logsync.OfferBlocks+40, 10)

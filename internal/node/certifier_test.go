@@ -13,6 +13,7 @@ import (
 	"abad/internal/codec"
 	"abad/internal/logstore"
 	"abad/internal/node/mempool"
+	"abad/internal/tier"
 	"abad/internal/wire"
 	"abad/ledger"
 )
@@ -155,6 +156,7 @@ func TestFewCertificatesIfNobodyAsks(t *testing.T) {
 
 // A reader at one node is enough: the others sign with that node.
 func TestCertificatesForAReaderThatWaits(t *testing.T) {
+	tier.Slow(t)
 	inBubble(t, func(t *testing.T) {
 		c := newCluster(t, 4)
 		c.startAll()
@@ -169,6 +171,7 @@ func TestCertificatesForAReaderThatWaits(t *testing.T) {
 
 // A proof right after the receipt takes a round trip. The node keeps its certificate, and needs no other node for it again.
 func TestProofsAtOnceAndAgain(t *testing.T) {
+	tier.Slow(t)
 	inBubble(t, func(t *testing.T) {
 		c := newCluster(t, 4)
 		c.startAll()

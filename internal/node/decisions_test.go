@@ -12,6 +12,7 @@ import (
 	"abad/coin"
 	"abad/internal/decision"
 	"abad/internal/node/outcomes"
+	"abad/internal/tier"
 	"abad/store"
 )
 
@@ -273,6 +274,7 @@ func TestManyDecisions(t *testing.T) {
 // the others say no. There is still one outcome: if node 0 is up, because they ask it; and if it is
 // down, because their journals tell what they have said, and they can only repeat that.
 func TestADecisionOutlivesItsEra(t *testing.T) {
+	tier.Slow(t)
 	for what, up := range map[string]bool{"node 0 is up": true, "node 0 is down": false} {
 		t.Run(what, func(t *testing.T) {
 			c := newCluster(t, 4)

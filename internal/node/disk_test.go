@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"abad/internal/node/mempool"
+	"abad/internal/tier"
 	"abad/store"
 )
 
@@ -115,6 +116,7 @@ func TestReceiptsFollowTheSync(t *testing.T) {
 // Nodes that start on full disks prune, though not before they have opened the sealed values and read the proposals, and
 // their peers have the blocks.
 func TestHaltedNodesPrune(t *testing.T) {
+	tier.Slow(t)
 	for _, nodes := range []int{1, 4} {
 		inBubble(t, func(t *testing.T) {
 			c := newCluster(t, nodes)

@@ -20,6 +20,7 @@ import (
 // A faulty node submits other values under all ids that it sees. Correct values still get into the
 // log.
 func TestNobodyTakesAnID(t *testing.T) {
+	tier.Slow(t)
 	c := newCluster(t, 4)
 	ctx := within(t)
 	c.meddle = func(n *Node) {

@@ -171,6 +171,7 @@ func TestStoreKnowsAChange(t *testing.T) {
 // A node that crashes at any write while it enters a new era gets there at its next start, and says
 // nothing more in the old one.
 func TestCrashOnTheWayIntoAnEra(t *testing.T) {
+	tier.Slow(t)
 	c := newCluster(t, 4)
 	c.startAll()
 	c.submitAll(0, 100, 0, 1, 2, 3)

@@ -98,6 +98,7 @@ func (c *cluster) startLinked(nodes ...int) {
 // Only node 0 has decided yes under rules 1, and is slow. Node 1 has backed it, node 2 has not heard of it, and the faulty
 // node 3 acts as if it had not. Nodes 1 to 3 would be enough for no.
 func TestAnOutcomeOfOneNodeHolds(t *testing.T) {
+	tier.Slow(t)
 	c := underRules1(t, 4, func(c *cluster) {
 		c.vote("x", true, 0, 1, 3)
 		c.outcome(within(t), "x", 0, 1, 2, 3)
@@ -149,6 +150,7 @@ func (c *cluster) hasVoted(i int, earlier bool) {
 }
 
 func TestDoubts(t *testing.T) {
+	tier.Slow(t)
 	t.Run("nobody else has backed it", func(t *testing.T) {
 		c := underRules1(t, 4, nil)
 		c.giveVotes(1, "x", true, 0, 3)
@@ -225,6 +227,7 @@ func TestDoubts(t *testing.T) {
 // Node 1 has voted no under rules 1, and has only passed on the yes of nodes 0 and 3. All members confirm that yes was not
 // decided. Then one yes of three cannot win.
 func TestAVoteIsNotTurnedAround(t *testing.T) {
+	tier.Slow(t)
 	for what, next := range map[string]func(*cluster){
 		"an upgrade":       func(c *cluster) { c.enterRules2(0, 1, 2, 3) },
 		"a forced restart": func(c *cluster) { c.reopen(); c.startLinked(0, 1, 2, 3) },
@@ -273,6 +276,7 @@ func TestAnOpenVoteOnAnotherSpelling(t *testing.T) {
 
 // Nodes 2 and 3 have voted no, and all have locked yes. Under rules 1 nothing could put yes into the log.
 func TestADoubtThatOnlyAnUpgradeSettles(t *testing.T) {
+	tier.Slow(t)
 	c := underRules1(t, 4, nil)
 	yes := aba.Msg{Kind: aba.BVal, Values: aba.One, First: true}
 	c.giveVotes(0, "x", true, 1, 2)
@@ -340,6 +344,7 @@ func TestAnAgreementOfOneNodeHolds(t *testing.T) {
 
 // Under rules 1 the outcomes of agreements end with the key. Rules 2 do not bring them back.
 func TestAnEndedAgreementIsNotHandedOver(t *testing.T) {
+	tier.Slow(t)
 	c := underRules1(t, 4, func(c *cluster) {
 		c.propose("x", "here", 0, 1, 2)
 		c.agreed("x", "here", 3, 0, 1, 2, 3)

@@ -55,6 +55,7 @@ func (c *cluster) onlyLinks(n *Node) context.Context {
 // A header proves how many values a block has, but not how many each batch has. Node 3 is behind, and only node 0 offers it
 // the block with its batch.
 func TestALiarMovesNoReceipt(t *testing.T) {
+	tier.Slow(t)
 	const own, before = 9, 5 // values
 	for name, lie := range map[string]func([]ledger.Taken){
 		"the truth":         func([]ledger.Taken) {},

@@ -109,6 +109,7 @@ func (m moving) check(t *testing.T) {
 
 // The delay is short, so that a wait for a constant counts as many of them. The node that comes back is more than K blocks behind.
 func TestMovingFreeze(t *testing.T) {
+	tier.Slow(t)
 	moving{nodes: 4, how: frozen, delay: 2 * time.Millisecond, period: 200, values: 40, size: 250}.check(t)
 }
 

@@ -21,6 +21,7 @@ import (
 	"abad/internal/node/outcomes"
 	"abad/internal/node/peers"
 	"abad/internal/outcome"
+	"abad/internal/tier"
 	"abad/internal/wire"
 	"abad/store"
 )
@@ -92,6 +93,7 @@ func signWith(t *testing.T, keys []*coin.Key, msg []byte) []byte {
 // In era 2, two shares of the key of era 1 sign yes on a name that nobody has used. Node 3 is faulty: it serves that
 // certificate, and submits records with the old key. All correct nodes vote no.
 func TestAnOldKeyDecidesNothingNew(t *testing.T) {
+	tier.Slow(t)
 	for _, rules := range [][2]bft.Rules{{0, 0}, {1, 1}, {1, 2}, {2, 2}} {
 		t.Run(fmt.Sprint("rules ", rules), func(t *testing.T) {
 			c := newCluster(t, 4)
@@ -125,6 +127,7 @@ func TestAnOldKeyDecidesNothingNew(t *testing.T) {
 // Nodes 0 to 2 decide and agree in era 1. Then nodes 1 and 2 are replaced, one after the other, and node 0 is slow to
 // begin era 3. Nobody is faulty.
 func TestOneOutcomeAcrossEras(t *testing.T) {
+	tier.Slow(t)
 	for _, first := range []bft.Rules{1, 2} {
 		t.Run(fmt.Sprint("from rules ", first), func(t *testing.T) {
 			c := newCluster(t, 4)
@@ -273,6 +276,7 @@ func TestNoOutcomeWithoutTheLog(t *testing.T) {
 
 // A node without its store gets the outcomes from the log. A new member of a pruned log gets them with a backup.
 func TestOutcomesAfterALostStore(t *testing.T) {
+	tier.Slow(t)
 	inBubble(t, func(t *testing.T) {
 		c := newCluster(t, 4)
 		c.confs[0].Retain.Blocks, c.confs[0].PruneAnyway = 1, true
@@ -350,6 +354,7 @@ func (c *cluster) signs(i int, o outcome.Outcome, certificate bool) bool {
 
 // With the share of one correct node, f faulty ones have a record or a certificate.
 func TestWhatANodeSigns(t *testing.T) {
+	tier.Slow(t)
 	vote := func(name string, v bool) outcome.Outcome {
 		return outcome.OfVote(decision.Result{Name: name, Value: v})
 	}

@@ -14,6 +14,7 @@ import (
 
 	"abad/batch"
 	"abad/internal/node/mempool"
+	"abad/internal/tier"
 )
 
 // promised reports whether a node says within a moment that a value is on its disk, as with a 202.
@@ -26,6 +27,7 @@ func (s scene) promised(t *mempool.Ticket) bool {
 // A node misses a few blocks, far fewer than the log remembers. Whatever it has accepted meanwhile gets into the log, also if
 // the id was old.
 func TestAnAcceptedValueDoesNotExpireAtOnce(t *testing.T) {
+	tier.Slow(t)
 	forgetful(t, 2, func(s scene) {
 		var ids []batch.ValueID
 		for i := range 30 {
@@ -63,6 +65,7 @@ func TestAnAcceptedValueDoesNotExpireAtOnce(t *testing.T) {
 
 // During a stall, the nodes get more values than the log can remember. Some of them expire, but none that was accepted.
 func TestNoPromiseBehindALongQueue(t *testing.T) {
+	tier.Slow(t)
 	inBubble(t, func(t *testing.T) {
 		c := newCluster(t, 4)
 		s := scene{c, c.network, time.Millisecond}
@@ -145,6 +148,7 @@ func TestAcceptedValuesArePushedAfterARestart(t *testing.T) {
 
 // A node that knows that it is far behind cannot tell what has expired.
 func TestNoPromiseFromFarBehind(t *testing.T) {
+	tier.Slow(t)
 	forgetful(t, 2, func(s scene) {
 		s.submit(3, nil)
 		old := []batch.Value{{ID: s.nodes[3].Mempool.NewID(), Payload: []byte("height")}, bornIn(0, "time")}

@@ -11,6 +11,7 @@ import (
 	"abad/batch"
 	"abad/bft"
 	"abad/internal/node/head"
+	"abad/internal/tier"
 	"abad/ledger"
 )
 
@@ -92,6 +93,7 @@ func TestStoredAfterTheContextHasEnded(t *testing.T) {
 
 // Who hears that an id has expired looks it up next, and a lookup reads up to the published height.
 func TestHeightIsPublishedBeforeTheExpiry(t *testing.T) {
+	tier.Slow(t)
 	n, last := unstarted(t), &ledger.Block{Header: ledger.BlockHeader{Epoch: 1}}
 	expiry := (*atomic.Pointer[byte])(field(n.Mempool, "batcher.expiry").Addr().UnsafePointer())
 	var current atomic.Pointer[driver]

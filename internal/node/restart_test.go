@@ -213,6 +213,7 @@ func TestSubmitErrors(t *testing.T) {
 // Without a quorum nothing is decided. Nodes hold values up to their limit and then return ErrBusy.
 // In the end all held values are decided.
 func TestBusyWithoutQuorum(t *testing.T) {
+	tier.Slow(t)
 	inBubble(t, func(t *testing.T) {
 		c := newCluster(t, 4)
 		for i := range c.confs {

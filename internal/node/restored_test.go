@@ -19,6 +19,7 @@ import (
 	"abad/internal/replica"
 	"abad/internal/statetest"
 	"abad/internal/testnet"
+	"abad/internal/tier"
 	"abad/internal/wire"
 )
 
@@ -189,6 +190,7 @@ func diffVoters(ran, restored *voter, names []string, pruned bool) string {
 
 // Two nodes hear the same, from peers that say anything. One is restarted again and again, also between two writes.
 func TestRestoredEqualsRanThroughDecisions(t *testing.T) {
+	tier.Slow(t)
 	group, secrets, err := coin.Deal(4, 2, rand.NewChaCha8([32]byte{}))
 	if err != nil {
 		t.Fatal(err)

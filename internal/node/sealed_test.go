@@ -287,6 +287,7 @@ func deaf(until <-chan struct{}) func(*Node) {
 // All nodes stop between a block and its openings. They do not prune it before, and open it afterwards. Then each can
 // read it alone.
 func TestRestartBeforeTheOpening(t *testing.T) {
+	tier.Slow(t)
 	inBubble(t, func(t *testing.T) {
 		c := newCluster(t, 4)
 		for i := range c.confs {
@@ -316,6 +317,7 @@ func TestRestartBeforeTheOpening(t *testing.T) {
 
 // The era does not end before n-f nodes have all openings. So a new member can get them, even from one node alone.
 func TestOpeningsOutliveTheKey(t *testing.T) {
+	tier.Slow(t)
 	inBubble(t, func(t *testing.T) {
 		c, hears := newCluster(t, 4), make(chan struct{})
 		c.start(0)

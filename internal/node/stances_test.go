@@ -10,6 +10,7 @@ import (
 	"abad/coin"
 	"abad/internal/codec"
 	"abad/internal/decision"
+	"abad/internal/tier"
 	"abad/store"
 )
 
@@ -112,6 +113,7 @@ func (v *scriptedVote) decideAfterTheCoin(shares func(scriptedMsg) bool) {
 // Nobody is faulty. Node 0 decides yes just after a common coin, and then rules 2 and a new key come. The last AUX of the
 // others before that coin was for no.
 func TestAnOutcomeAfterTheCoinHolds(t *testing.T) {
+	tier.Slow(t)
 	one := func(m scriptedMsg) bool { return m.from == (m.to+1)%4 }
 	for what, kept := range map[string]struct {
 		shares         func(scriptedMsg) bool

@@ -302,6 +302,7 @@ func TestLiarsAboutSnapshots(t *testing.T) {
 
 // A faulty member edits its backup, and a correct one restores it.
 func TestAnEditedBackupIsNotBelieved(t *testing.T) {
+	tier.Slow(t)
 	no := outcome.OfVote(decision.Result{Name: "x"})
 	invented := outcome.OfVote(decision.Result{Name: "invented", Value: true})
 	forgeBlock := func(s *store.Store, height uint64) error {
@@ -479,6 +480,7 @@ func TestABackupCannotChooseItsHalt(t *testing.T) {
 
 // A node whose peers cannot help names their release, whether its store is empty or damaged.
 func TestPeersOfAnEarlierRelease(t *testing.T) {
+	tier.Slow(t)
 	inBubble(t, func(t *testing.T) {
 		c := oldCluster(t, 0, 1, 2)
 		var unknown atomic.Value

@@ -14,6 +14,7 @@ import (
 	"abad/batch"
 	"abad/bft"
 	"abad/internal/server"
+	"abad/internal/tier"
 	"abad/ledger"
 )
 
@@ -125,6 +126,7 @@ func TestBadReads(t *testing.T) {
 
 // The limits of a page, at the limit and one past it.
 func TestPageBounds(t *testing.T) {
+	tier.Slow(t)
 	s := serve(t, nil)
 	s.fill(0, server.MaxPageValues+1)
 	p := s.page("?limit=100000")
@@ -180,6 +182,7 @@ func TestEmptyBlocks(t *testing.T) {
 
 // After reading the whole log, only a small part is in memory.
 func TestBlocksKept(t *testing.T) {
+	tier.Slow(t)
 	s := serve(t, nil)
 	s.log.SetMaxValue(8 << 20)
 	s.fill(8<<20, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1)

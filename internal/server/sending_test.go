@@ -21,6 +21,7 @@ import (
 	"abad/batch"
 	"abad/coin"
 	"abad/internal/server"
+	"abad/internal/tier"
 	"abad/proof"
 	"abad/topic"
 )
@@ -174,6 +175,7 @@ func liveBytes() int {
 
 // Readers hold no large value, neither in the middle of it nor after it. They get it even if the cache has dropped it since.
 func TestReadersHoldNoLargeValue(t *testing.T) {
+	tier.Slow(t)
 	const size, blocks = 6 << 20, 18
 	synctest.Test(t, func(t *testing.T) {
 		p := servePipes(t, func(c *server.Config) { c.Node = bulky{c.Node} })
@@ -292,6 +294,7 @@ func (h halting) Write(p []byte) (int, error) {
 
 // A proof has its value twice, and a page of a topic is made in one go.
 func TestProofsAndTopicsHoldNoLargeValue(t *testing.T) {
+	tier.Slow(t)
 	const size, readers = 1_000_000, 48 // so many that the node's own buffers of a few MB do not matter
 	n := single(t)
 	s := serve(t, func(c *server.Config) { c.Node = server.Of(n) })

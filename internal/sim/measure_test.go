@@ -192,6 +192,7 @@ func TestAnOutageLeavesNothingBehind(t *testing.T) {
 // A faulty node whose headers are always just in time, or just too late, cannot make the
 // others wait longer and longer.
 func TestJustInTime(t *testing.T) {
+	tier.Slow(t)
 	s := newStopwatch(t, 4)
 	s.living, s.late = s.nodes[:3], 3
 	before := s.slowest(t, 50)

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"abad/internal/statetest"
+	"abad/internal/tier"
 	"abad/ledger"
 )
 
@@ -38,6 +39,7 @@ func meaning(n *node) []any { return []any{n.r, n.m.StateDigest(), n.m.Open(), n
 // Whenever a node has synced, the replica that a restart would make equals the one that runs: its past, its blocks
 // and batches, and every vote of the epochs that have no certificate. Everything is drawn, also liars and eras.
 func TestRestoredEqualsRanThrough(t *testing.T) {
+	tier.Slow(t)
 	var open, carried, silent, laterEra int
 	for seed := range uint64(30) {
 		o := Defaults(seed)

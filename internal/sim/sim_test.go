@@ -28,6 +28,7 @@ func clean(t *testing.T, runner *Runner, o Options) Result {
 // Seeds with everything drawn do not fail, and they exercise what they should: crashes,
 // lost disks, catch-up, common coins, and lies that are found.
 func TestSeeds(t *testing.T) {
+	tier.Slow(t)
 	var runner Runner
 	var total Total
 	for seed := range uint64(50) {
@@ -142,6 +143,7 @@ func TestLiesAreBlamed(t *testing.T) {
 
 // Clusters that tolerate no faulty node, including a single node.
 func TestFewNodes(t *testing.T) {
+	tier.Slow(t)
 	var runner Runner
 	for _, n := range []int{1, 2, 3, 4, 5} {
 		for seed := range uint64(8) {
@@ -215,6 +217,7 @@ func TestOptions(t *testing.T) {
 
 // An epoch completes with 40 nodes, 13 of them faulty.
 func TestFortyNodes(t *testing.T) {
+	tier.Slow(t)
 	o := Options{Nodes: 40, Faulty: 13, Epochs: 1, Adversary: randomOrder, Byzantine: []string{"crash", "bad-shares"}, Coin: CommonCoin}
 	if r := clean(t, new(Runner), o); r.Blocks == 0 {
 		t.Error("no block")

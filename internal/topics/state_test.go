@@ -13,6 +13,7 @@ import (
 
 	"abad/api"
 	"abad/bft"
+	"abad/internal/tier"
 	"abad/internal/topictree"
 	"abad/topic"
 )
@@ -40,6 +41,7 @@ func count(t *rapid.T, s *state, prefix string) int {
 
 // Whether a state has judged the entries, in whatever groups and across crashes, or has copied the records, it is the same.
 func TestRestoredEqualsRanThrough(t *testing.T) {
+	tier.Slow(t)
 	signers := []ed25519.PrivateKey{signerOf(0), signerOf(1), signerOf(2)}
 	keyOf := func(t *rapid.T) topic.Key {
 		return topic.Key(rapid.SampledFrom(signers).Draw(t, "key").Public().(ed25519.PublicKey))

@@ -161,6 +161,7 @@ func (w *world) late() *member {
 }
 
 func TestPruned(t *testing.T) {
+	tier.Slow(t)
 	t.Run("tiles come from the members, past those who lie", func(t *testing.T) {
 		simulate(t, 4, func(w *world) {
 			m := w.late()

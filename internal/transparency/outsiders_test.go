@@ -77,6 +77,7 @@ func (w *world) grow(d time.Duration, then func()) {
 }
 
 func TestPublicWitness(t *testing.T) {
+	tier.Slow(t)
 	for _, keys := range []int{1, 4} {
 		t.Run(fmt.Sprint(keys, " keys"), func(t *testing.T) {
 			simulate(t, 4, func(w *world) {

@@ -15,12 +15,14 @@ import (
 
 	"abad/internal/c2sp"
 	"abad/internal/statetest"
+	"abad/internal/tier"
 	"abad/internal/tiles"
 )
 
 // A follower runs twice, with the same keys. One of the two is stopped again and again, also before it has signed what
 // it has written, and may lose files.
 func TestRestoredEqualsRanThrough(t *testing.T) {
+	tier.Slow(t)
 	var reached sync.Map
 	t.Cleanup(func() {
 		for _, want := range []string{"tiles that are not signed", "the end of a tile", "lost files", "tiles of other members"} {

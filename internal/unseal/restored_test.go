@@ -14,6 +14,7 @@ import (
 	"abad/coin"
 	"abad/internal/logstore"
 	"abad/internal/statetest"
+	"abad/internal/tier"
 	"abad/ledger"
 	"abad/seal"
 	"abad/store"
@@ -125,6 +126,7 @@ func grow(t *testing.T, s *store.Store, values []batch.Value, empty int) {
 
 // Two unsealers follow the same log. One is stopped after each block, between two runs, and while it asks its peers.
 func TestRestoredEqualsRanThrough(t *testing.T) {
+	tier.Slow(t)
 	cryptotest.SetGlobalRandom(t, 1)
 	s, reached := newStock(), map[string]bool{}
 	for seed := range uint64(3) {

@@ -13,6 +13,7 @@ import (
 	"abad/coin"
 	"abad/internal/codec"
 	"abad/internal/logstore"
+	"abad/internal/tier"
 )
 
 // fixture is a run of three values at node 0 of seven, with everybody's shares.
@@ -58,6 +59,7 @@ func (f fixture) tally() *tally {
 
 // Nodes 5 and 6 say anything. The others answer in any order, in any pieces.
 func TestLiarsChangeNoOpening(t *testing.T) {
+	tier.Slow(t)
 	f := newFixture(t)
 	rapid.Check(t, func(t *rapid.T) {
 		tally := f.tally()

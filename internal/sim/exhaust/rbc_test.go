@@ -1,6 +1,10 @@
 package exhaust
 
-import "testing"
+import (
+	"testing"
+
+	"abad/internal/tier"
+)
 
 // One broadcast by an equivocating proposer, in every order of deliveries and with
 // every lie.
@@ -11,6 +15,7 @@ import "testing"
 // if a node accepts a payload that it never saw, and if owners never vouch for what
 // they see.
 func TestBroadcast(t *testing.T) {
+	tier.Slow(t)
 	first := Said(0)
 	found := search(t, rbcModel{retrieval: true}.quotients(t), func(s State) string {
 		first = s.Future

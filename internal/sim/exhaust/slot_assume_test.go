@@ -8,6 +8,7 @@ import (
 
 	"abad/aba"
 	"abad/acs"
+	"abad/internal/tier"
 )
 
 // These tests sample what the searches of the slot assume, and cannot check themselves.
@@ -45,6 +46,7 @@ func TestTwinsSayTheSame(t *testing.T) {
 // must do the same if it has the same estimate and decision, also while votes of earlier
 // rounds keep arriving.
 func TestRoundDependsOnEstimateAndDecisionOnly(t *testing.T) {
+	tier.Slow(t)
 	type entry struct {
 		round, estimate    int
 		suspected, decided bool

@@ -3,10 +3,13 @@ package exhaust
 import (
 	"fmt"
 	"testing"
+
+	"abad/internal/tier"
 )
 
 // The smallest parts of the slot. TestLargeSearches has the others.
 func TestSlot(t *testing.T) {
+	tier.Slow(t)
 	for _, model := range []slotModel{
 		{proposer: slotFaulty, headers: 2, round: noRound},
 		{proposer: slotFaulty, plain: true},

@@ -8,6 +8,8 @@ import (
 	"math/rand/v2"
 	"slices"
 	"testing"
+
+	"abad/internal/tier"
 )
 
 // party is three players, of whom the first has shuffled.
@@ -170,6 +172,7 @@ func (p party) lateShare() []byte {
 }
 
 func TestProofs(t *testing.T) {
+	tier.Slow(t)
 	p := newParty()
 	for _, c := range p.claims() {
 		if p.holds(c) != c.Right {

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"abad/coin/bls12381"
+	"abad/internal/tier"
 )
 
 // lockOf returns a lock with the key of this secret, and the signature that opens it.
@@ -45,6 +46,7 @@ func TestEscrowOpensTheCardsOfItsRest(t *testing.T) {
 }
 
 func TestWrongEscrows(t *testing.T) {
+	tier.Slow(t)
 	p, data := newParty(), someEscrow().Data
 	lock, _ := lockOf(7, "due")
 	otherKey, _ := lockOf(8, "due")
