@@ -354,18 +354,23 @@ func TestTopicsOfAnOldCluster(t *testing.T) {
 // All nodes have set their index aside at once, and one of them is gone for good.
 func TestTopicsSurviveAFaultOfAllIndexes(t *testing.T) {
 	tier.Slow(t)
+	keepOne := func(c *cluster) {
+		for _, conf := range c.confs[1:] {
+			os.RemoveAll(filepath.Join(conf.Dir, "topics.damaged"))
+		}
+	}
 	for name, harm := range map[string]func(*cluster){
-		"all have their records": func(*cluster) {},
-		"a new key":              func(c *cluster) { c.renew() },
-		"one has its records": func(c *cluster) {
-			for _, conf := range c.confs[1:] {
-				os.RemoveAll(filepath.Join(conf.Dir, "topics.damaged"))
-			}
-		},
+		"all have their records":                   func(*cluster) {},
+		"a new key":                                func(c *cluster) { c.renew() },
+		"one has its records":                      keepOne,
+		"one has its records, under a retired key": func(c *cluster) { keepOne(c); c.renew() },
 	} {
 		t.Run(name, func(t *testing.T) {
 			inBubble(t, func(t *testing.T) {
 				c, h := agedTopics(t, 4)
+				for i := range c.nodes {
+					c.provedTopic(i, "audit")
+				}
 				c.makeBlocks(2*retained, 0) // so that the block of each head is pruned too
 				c.killAll()
 				for _, conf := range c.confs {

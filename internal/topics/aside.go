@@ -73,12 +73,18 @@ func countRecords(path string) (count uint64) {
 	return count
 }
 
-// contradicts reports whether a damaged index had another root after as many records.
-func contradicts(path string, v version) bool {
+// contradicts reports whether a damaged index had another root after as many records. Its versions are not believed if
+// they lack the root of the head.
+func contradicts(path string, head *keptHead, v version) bool {
+	believed := head == nil || head.Root.IsZero()
 	for data := range readDamaged(path, versionKey, 1) {
 		var old version
-		if _, err := binary.Decode(data, binary.BigEndian, &old); err == nil && old.Records == v.Records {
-			return old.Root != v.Root
+		if _, err := binary.Decode(data, binary.BigEndian, &old); err != nil {
+			break
+		}
+		believed = believed || old.Root == head.Root
+		if old.Records == v.Records {
+			return believed && old.Root != v.Root
 		}
 	}
 	return false

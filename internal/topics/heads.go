@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"abad/bft"
+	"abad/coin"
 	"abad/internal/codec"
 	"abad/internal/logstore"
 	"abad/internal/pace"
@@ -52,6 +53,16 @@ func (s *Service) lastHead() *keptHead {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.head
+}
+
+// signerOf returns the key of a head.
+func (s *Service) signerOf(head *keptHead) *coin.PublicKey {
+	for era := range s.conf.Keys.Ended.Era() {
+		if key := s.conf.Keys.In(era + 1); key.String() == head.Key {
+			return key
+		}
+	}
+	return s.conf.Keys.Present
 }
 
 func (s *Service) signedHeight() uint64 {

@@ -23,6 +23,9 @@ var (
 	errRefuted = errors.New("the index that was set aside cannot replace the pruned blocks")
 )
 
+// refutations counts the indexes that were set aside, and whose records have led to a wrong root.
+type refutations struct{ signed, unsigned int }
+
 // passPruned takes the state past blocks that the log here lacks, or past some of them.
 func (a *applier) passPruned(ctx context.Context) (trouble, err error) {
 	st, before := a.st, a.st.Height
@@ -56,17 +59,18 @@ func (a *applier) salvage(ctx context.Context) (trouble, err error) {
 	if st.Height < signed {
 		target = min(target, signed)
 	}
+	refuted := *a.refutedUpTo(target)
 	// After the head and the checkpoint, nothing says that the records are all, or that they are of this log.
-	if a.refuted >= len(sources) || target > max(signed, a.start.Height) || target <= st.Height || target < st.last.Block {
+	if refuted >= len(sources) || target > max(signed, a.start.Height) || target <= st.Height || target < st.last.Block {
 		return nil, nil
 	}
 	whole := false
-	for _, path := range sources[a.refuted:] {
+	for _, path := range sources[refuted:] {
 		var failed error
 		if whole, failed, err = a.copyRecords(ctx, path, target); err != nil {
 			return nil, err
 		}
-		if st.Unchecked > signed && contradicts(path, st.last) { // or a node might sign its own wrong records
+		if st.Unchecked > signed && contradicts(path, a.lastHead(), st.last) { // or a node might sign its own wrong records
 			return nil, errWrongRoot
 		}
 		if trouble = cmp.Or(trouble, failed); whole {
@@ -75,8 +79,19 @@ func (a *applier) salvage(ctx context.Context) (trouble, err error) {
 	}
 	if whole || target <= signed && trouble == nil { // the root tells if records are missing
 		st.Height, st.Unchecked = target, target
+	} else if trouble == nil && st.Unchecked > signed { // a part of these would only hide the signed ones
+		return nil, errWrongRoot
 	}
 	return trouble, nil
+}
+
+// refutedUpTo returns the counter of the sources that have failed for the records up to a block. Wrong records after the
+// head do not spoil the signed ones.
+func (s *Service) refutedUpTo(block uint64) *int {
+	if block > s.signedHeight() {
+		return &s.refuted.unsigned
+	}
+	return &s.refuted.signed
 }
 
 // copyRecords adds the next records of an index, up to a block. It reports whether they are known to be all.

@@ -10,8 +10,11 @@ import (
 	"testing"
 
 	"abad/bft"
+	"abad/internal/logstore"
+	"abad/internal/system"
 	"abad/internal/testnet"
 	"abad/internal/tier"
+	"abad/store"
 )
 
 // history is a model with the source of its entries.
@@ -199,7 +202,7 @@ func TestAnEarlierHeadDoesNotReplaceTheStoredOne(t *testing.T) {
 		prunedHistory(1, r)
 		must(t, os.RemoveAll(r.path(indexDir)))
 		r.start()
-		_, _ = r.Answer(t.Context(), Request{}, nil)
+		r.awaitHead(t.Context(), 0)
 		if got := r.signedHeight(); got != 3 {
 			t.Errorf("the head is of block %d, want 3", got)
 		}
@@ -335,5 +338,34 @@ func TestAnInterruptedRebuildGoesOn(t *testing.T) {
 		r.silent.Store(true)
 		r.start()
 		m.compare(r)
+	})
+}
+
+// The disk is below its minimum. A peer has all records.
+func TestARebuildWithoutRoomDoesNotFillTheDisk(t *testing.T) {
+	testnet.Bubble(t, func(t *testing.T) {
+		r, peer := newRig(t), newRig(t)
+		r.stop()
+		free, err := system.FreeSpace(t.TempDir())
+		must(t, err)
+		disk, err := store.Open(testnet.StoreDir(t), store.Options{MinFree: 2 * free})
+		must(t, err)
+		t.Cleanup(func() { disk.Close() })
+		r.config.Store = disk
+		r.config.Reader = logstore.NewReader(logstore.ReaderConfig{Store: disk, Keys: r.config.Keys, Height: disk.Height, Wait: r.grown.Wait})
+		r.start()
+		prunedHistory(1, r, peer)
+		r.moveAside()
+		r.asks(peer)
+		peer.start()
+		r.start()
+		for range 10 {
+			r.grow()
+			peer.grow()
+			rest()
+		}
+		if got := r.Prunable(15); got != 15 {
+			t.Errorf("only %d of 15 blocks may be pruned, and the topics say: %v", got, r.Await(t.Context(), 15))
+		}
 	})
 }

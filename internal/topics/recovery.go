@@ -50,8 +50,12 @@ func (s *Service) Answer(ctx context.Context, r Request, turn Turn) (a Answer, e
 		return a, err
 	}
 	s.mu.Lock()
-	lacks, signed := r.From > 0 && errors.Is(s.trouble, errNoSource) && !s.fetching, s.provable(0)
+	lost, signed, stored := errors.Is(s.trouble, errNoSource) && !s.fetching, s.provable(0), s.head
 	s.mu.Unlock()
+	if lost && r.From == 0 && stored != nil { // the peer may have the records for it
+		return Answer{Proof: proof.TopicProof{Head: stored.TopicHead}}, nil
+	}
+	lacks := lost && r.From > 0
 	if lacks && !signed {
 		return Answer{Lacks: true}, nil
 	} else if lacks { // the peer may have the blocks after the head
@@ -132,7 +136,7 @@ func (a *applier) fetchRecords(ctx context.Context) (trouble, err error) {
 		began, lacking := time.Now(), 0
 		trouble := a.askPeers(ctx, Request{Height: height, From: st.last.Records + 1}, askTimeout, func(ctx context.Context, answer Answer) (err error) {
 			got = answer
-			if count, err = a.checkRecords(ctx, answer); err != nil && answer.Lacks {
+			if count, err = a.checkRecords(ctx, &got); err != nil && answer.Lacks {
 				lacking++
 				return errors.New("a peer lacks them too")
 			}
@@ -141,6 +145,7 @@ func (a *applier) fetchRecords(ctx context.Context) (trouble, err error) {
 		a.update(func() { a.nowhere = trouble != nil && (a.nowhere || lacking == len(a.conf.Peers)) })
 		if room, _ := a.conf.Store.Room(); trouble == nil && room < store.RoomAmple && len(got.Records) > 0 { // or the node would halt
 			trouble = errNoRoom
+			a.update(func() { a.offered = max(a.offered, got.Proof.Head.Header.Epoch) })
 		}
 		if trouble != nil {
 			a.update(func() { a.fetching = false })
@@ -177,11 +182,20 @@ func (s *Service) awaitsRecords() bool {
 
 // checkRecords returns the length of the journal, if an answer has its next records. It waits for the block of the head, so the
 // state never has more than the log.
-func (a *applier) checkRecords(ctx context.Context, answer Answer) (count uint64, err error) {
-	have, signed := a.st.last.Records, answer.Proof.Head.Header
-	if count, err = answer.Proof.VerifyJournal(a.conf.Keys.Present, have, answer.Records); err != nil {
+func (a *applier) checkRecords(ctx context.Context, answer *Answer) (count uint64, err error) {
+	have := a.st.last.Records
+	count, err = answer.Proof.VerifyJournal(a.conf.Keys.Present, have, answer.Records)
+	if own := a.lastHead(); err != nil && own != nil {
+		// The last copy cannot get a head by a new key. A retired key proves nothing, but the head that is stored here does.
+		answer.Proof.Head = own.TopicHead
+		if n, failed := answer.Proof.VerifyJournal(a.signerOf(own), have, answer.Records); failed == nil {
+			count, err = n, nil
+		}
+	}
+	if err != nil {
 		return 0, err
 	}
+	signed := answer.Proof.Head.Header
 	if signed.Epoch <= a.st.Height || count > have && len(answer.Records) == 0 {
 		return 0, errors.New("it has nothing new")
 	}

@@ -93,7 +93,7 @@ type Service struct {
 	present string         // the cluster's key
 
 	verified verified
-	refuted  int // how many of the indexes that were set aside have led to a wrong root. Only Run uses it
+	refuted  refutations // only Run uses it
 
 	mu         sync.Mutex
 	shown      *view // nil while there is none
@@ -109,6 +109,7 @@ type Service struct {
 	fetching   bool      // records, from peers
 	nowhere    bool      // every peer has said that it lacks them too, though it may have stopped since
 	known      uint64    // the journal has at least so many records
+	offered    uint64    // a peer has offered the records up to this block, and there was no room
 
 	saving sync.Mutex
 	saved  checkpoint
@@ -204,6 +205,7 @@ func (s *Service) runOpen(ctx context.Context) error {
 		_ = a.save() // or the next start applies some blocks again
 	}
 	if err = cmp.Or(err, context.Cause(open)); errors.Is(err, errWrongRoot) && st.Unchecked > 0 {
+		*s.refutedUpTo(st.Unchecked)++
 		return fmt.Errorf("%w: %w", errRefuted, err)
 	}
 	return err
@@ -212,10 +214,9 @@ func (s *Service) runOpen(ctx context.Context) error {
 // discard makes room for a new index.
 func (s *Service) discard(why error) error {
 	if errors.Is(why, errRefuted) { // it is only a copy
-		s.refuted++
 		return os.RemoveAll(filepath.Join(s.conf.Dir, indexDir))
 	}
-	s.refuted = 0
+	s.refuted = refutations{}
 	return setAside(s.conf.Dir)
 }
 
@@ -263,13 +264,13 @@ func (s *Service) Prunable(height uint64) uint64 {
 	}
 	s.mu.Lock()
 	durable, lost, nowhere := s.durable, errors.Is(s.trouble, errNoSource) || s.fetching, s.nowhere
-	full := errors.Is(s.trouble, errNoRoom)
+	full, offered := errors.Is(s.trouble, errNoRoom), s.offered
 	s.mu.Unlock()
 	s.saving.Lock()
 	saved := s.saved
 	s.saving.Unlock()
-	if full { // the index has these records, or the one that was set aside
-		return min(height, saved.Height)
+	if full { // these records are on the disk, or at a peer
+		return min(height, max(saved.Height, offered))
 	}
 	if lost {
 		// The last peer with records cannot get a new head signed, so its records are of use only with the blocks after them.

@@ -136,3 +136,65 @@ func TestUnsignedRecordsWaitForAHead(t *testing.T) {
 		})
 	}
 }
+
+// Only the derived part is wrong. Every record is right.
+func TestWrongVersionsDoNotRefuteRightRecords(t *testing.T) {
+	testnet.Bubble(t, func(t *testing.T) {
+		r := newRig(t)
+		h := unsignedTail(r, newRig(t))
+		r.edit(indexDir, versionKey, flipped)
+		r.moveAside()
+		r.silent.Store(false)
+		r.start()
+		rest()
+		h.compare(r)
+	})
+}
+
+// last has all signed records, up to block 3, and r has all blocks after that.
+func TestABadTailKeepsTheSignedRecords(t *testing.T) {
+	for name, change := range map[string]func([]byte) []byte{"missing": deleted, "wrong": otherWriter} {
+		inBubble(t, name, func(t *testing.T) {
+			r, last := newRig(t), newRig(t)
+			h := prunedHistory(2, r, last)
+			must(t, os.RemoveAll(r.path(indexDir)))
+			last.silent.Store(true)
+			last.start()
+			h.add(r, last)
+			last.prune(0)
+			last.stop()
+			last.edit(indexDir, numbered(recordKey, 70), change)
+			last.moveAside()
+			last.start()
+			rest()
+			r.asks(last)
+			r.start()
+			rest()
+			rest()
+			h.compare(r)
+		})
+	}
+}
+
+// last has an intact index with all records, and r has the signed head for them.
+func TestOneHasTheRecordsAndAnotherTheHead(t *testing.T) {
+	testnet.Bubble(t, func(t *testing.T) {
+		r, last := newRig(t), newRig(t)
+		h := unsignedTail(last, r)
+		r.start()
+		r.prune(0)
+		r.stop()
+		must(t, os.RemoveAll(r.path(indexDir)))
+		r.silent.Store(true)
+		r.asks(last)
+		down := last.asks(r)
+		down.Store(true)
+		last.start()
+		r.start()
+		down.Store(false)
+		for range 6 {
+			rest()
+		}
+		h.compare(r)
+	})
+}
