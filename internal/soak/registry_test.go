@@ -25,7 +25,7 @@ func TestManyNames(t *testing.T) {
 	t.Parallel()
 	names, step := 1000, 50
 	if tier.Hunt(t) > 0 {
-		names, step = 100_000, 500
+		names, step = 100_000, 1000
 	}
 	m := &members{cluster: newCluster(t, 4)}
 	m.startAll()
@@ -96,13 +96,13 @@ func registered(i int) string { return fmt.Sprintf("names/%06d", i) }
 // listsNames waits until a daemon has two entries for each name, and then lists them.
 func (c *cluster) listsNames(d *daemon, names int) {
 	c.t.Helper()
-	for entries := uint64(0); entries < uint64(2*names); {
-		c.poll("more entries at "+d.url, func() error {
+	for seen := (api.TopicStatus{}); seen.Entries < uint64(2*names) || seen.Trouble != ""; {
+		c.poll("progress of the topics at "+d.url, func() error {
 			s, err := d.client.Status(within(c.t))
-			if err != nil || s.Topics.Entries <= entries {
+			if err != nil || *s.Topics == seen {
 				return fmt.Errorf("it has %+v: %v", s.Topics, err)
 			}
-			entries = s.Topics.Entries
+			seen = *s.Topics
 			return nil
 		})
 	}

@@ -154,7 +154,10 @@ func (a *applier) fetchRecords(ctx context.Context) (trouble, err error) {
 		if time.Since(began)*leastRate > time.Duration(len(got.Records))*time.Second { // a faulty peer could trickle for ever
 			a.nextPeer()
 		}
-		a.update(func() { a.shown, a.known, a.fetching = nil, max(a.known, count), len(got.Records) > 0 })
+		a.update(func() {
+			a.shown, a.known = nil, max(a.known, count)
+			a.fetching, a.fetched = len(got.Records) > 0, st.last.Records
+		})
 		if err := st.addAll(st.last.Records, got.Records); err != nil {
 			return nil, err
 		}

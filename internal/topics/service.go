@@ -107,6 +107,7 @@ type Service struct {
 	since      time.Time // of the trouble
 	rebuilding error     // how far a new index has got; nil once it is as far as the old one
 	fetching   bool      // records, from peers
+	fetched    uint64    // how many it has meanwhile
 	nowhere    bool      // every peer has said that it lacks them too, though it may have stopped since
 	known      uint64    // the journal has at least so many records
 	offered    uint64    // a peer has offered the records up to this block, and there was no room
@@ -331,7 +332,7 @@ func (s *Service) Status() (status *api.TopicStatus, checks []api.ReadyCheck) {
 	}
 	trouble := cmp.Or(s.trouble, s.rebuilding)
 	if s.fetching {
-		trouble = fmt.Errorf("it is fetching the records of %d entries from its peers", s.known)
+		trouble = fmt.Errorf("it is fetching the records of %d entries from its peers, and has %d", s.known, s.fetched)
 		checks = append(checks, api.ReadyCheck{Name: "topics", Text: "topics are unavailable: " + trouble.Error()})
 	} else if awaited {
 		trouble = cmp.Or(trouble, errAwaited)
