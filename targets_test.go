@@ -109,7 +109,7 @@ func TestEveryCheckIsInATarget(t *testing.T) {
 	}
 	for file, lines := range map[string][]string{
 		".ci/run": {
-			"test) make test", "tests=(test test-slow race)", "linters=(lint lint-tools advisories manifests)",
+			"test) make test", "step test", "tests=(test-slow race)", "linters=(lint lint-tools advisories manifests)",
 			"release=(deploy test-release rehearsal clients compare benchmarks)", "step race-slow",
 		},
 		".ci/compare": {"-C tools/compare test"},
