@@ -83,7 +83,7 @@ var house = []room{
 	{"idindex", "pace system bft batch api"},
 	{"logstore", "codec pace bft batch coin seal ledger chain store api proof idindex"},
 	{"unseal", "codec pace retry bft batch coin seal store api logstore"},
-	{"topics", "codec pace system bft batch topic ledger store api topictree proof logstore"},
+	{"topics", "codec pace system bft batch coin topic ledger store api topictree proof logstore"},
 	{"beacons", "codec pace coin ledger store logstore"},
 	{"logsync", "codec pace bft batch ledger chain store logstore"},
 	{"repair", "codec pace bft batch ledger chain store api logstore logsync"},
