@@ -12,7 +12,6 @@ import (
 	"abad/batch"
 	"abad/internal/attack"
 	"abad/internal/pace"
-	"abad/internal/tier"
 )
 
 // The demo succeeds only if each value is in the log once.
@@ -39,7 +38,6 @@ func TestExactlyOnce(t *testing.T) {
 
 // Three nodes decide without the liar, and their links to the killed node still count as up.
 func TestDemoWaitsForALateLiar(t *testing.T) {
-	tier.Slow(t)
 	ctx, cancel := context.WithTimeout(t.Context(), demoTime)
 	defer cancel()
 	var out strings.Builder

@@ -397,7 +397,6 @@ func goesToTheOthers(t *testing.T, list func(dir string, cards []home.Card) (bft
 // A node deals its share of the present key only when n-f members want that. Three members have f = 0, so here
 // each of them would get the whole share.
 func TestFewOperatorsCannotGiveTheKeyAway(t *testing.T) {
-	tier.Slow(t)
 	dirs := smallCluster(t, 4)
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	var nodes sync.WaitGroup

@@ -114,7 +114,6 @@ func TestRemovedNodeWithoutShareLeaves(t *testing.T) {
 }
 
 func TestRunningNodeStays(t *testing.T) {
-	tier.Slow(t)
 	damage := func(t *testing.T, peer *net.Config, h *home.Home) { // the last peer does that
 		rekeyed(t, peer, h)
 		if err := os.WriteFile(filepath.Join(h.Dir, home.NextKeyFile), []byte("?"), 0o600); err != nil {

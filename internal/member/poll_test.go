@@ -10,7 +10,6 @@ import (
 	"abad/client"
 	"abad/internal/follow"
 	"abad/internal/home"
-	"abad/internal/tier"
 	"abad/ledger"
 	"abad/net"
 	"abad/proof"
@@ -35,7 +34,6 @@ func (h history) next(t *testing.T, height uint64) history {
 
 // A member and a follower have missed a change, and former members have signed other eras with the retired key.
 func TestRetiredKeyLeadsToNoOtherEra(t *testing.T) {
-	tier.Slow(t)
 	dirs := newHomes(t, 4)
 	var first history
 	for _, dir := range dirs {

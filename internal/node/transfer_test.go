@@ -480,7 +480,6 @@ func TestABackupCannotChooseItsHalt(t *testing.T) {
 
 // A node whose peers cannot help names their release, whether its store is empty or damaged.
 func TestPeersOfAnEarlierRelease(t *testing.T) {
-	tier.Slow(t)
 	inBubble(t, func(t *testing.T) {
 		c := oldCluster(t, 0, 1, 2)
 		var unknown atomic.Value
