@@ -121,6 +121,9 @@ func TestALateRetryIsNoSecondValue(t *testing.T) {
 		t.Errorf("a client that tries again is told %v", err)
 	}
 	c.start(3)
+	if err := c.nodes[3].WaitHeight(ctx, c.nodes[0].Height()); err != nil { // an id of height 0 has expired too
+		t.Fatal(err)
+	}
 	last, err := c.nodes[3].Mempool.Submit(ctx, batch.Value{ID: c.nodes[3].Mempool.NewID(), Payload: []byte("last")})
 	if err != nil {
 		t.Fatal(err)
