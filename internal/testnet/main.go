@@ -1,6 +1,7 @@
 package testnet
 
 import (
+	"flag"
 	"os"
 	"runtime/debug"
 	"testing"
@@ -15,8 +16,13 @@ const (
 )
 
 // Main is the TestMain of a package that opens many stores in its own process, and does not test the disk. It collects
-// garbage less often, and keeps temporary files in memory if there is room.
+// garbage less often, and keeps temporary files in memory if there is room. Benchmarks run as the daemon does.
 func Main(m *testing.M) {
+	flag.Parse()
+	if flag.Lookup("test.bench").Value.String() != "" {
+		m.Run()
+		return
+	}
 	debug.SetGCPercent(400)
 	if free, err := system.FreeSpace(memoryDir); err == nil && free >= memoryRoom {
 		if dir, err := os.MkdirTemp(memoryDir, "abad-test-"); err == nil {
