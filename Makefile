@@ -38,7 +38,7 @@ PLAIN_PAIRINGS = '-gcflags=github.com/consensys/...=-race=false -dwarf=false'
 
 # The longest tests of these packages. They build other programs, or open many stores or start many nodes, one
 # after another, and shorter tests do the same things at once.
-ONE_BY_ONE = TestModuleCanBeRenamed|TestOtherModulesCanUseIt|TestADeletedFile|TestAFlippedByte|TestCatchUpFromNothing|TestCatchUpOverSlowLinks|TestCrashAtEveryWrite|TestCrashBeforeTheStoreIsFinished|TestRecentAndFolded|TestRedoLogWrapsAround|TestRefusedAccessIsNotDamage|TestStoresLost
+ONE_BY_ONE = TestTypesOnAllSystems|TestModuleCanBeRenamed|TestOtherModulesCanUseIt|TestADeletedFile|TestAFlippedByte|TestCatchUpFromNothing|TestCatchUpOverSlowLinks|TestCrashAtEveryWrite|TestCrashBeforeTheStoreIsFinished|TestRecentAndFolded|TestRedoLogWrapsAround|TestRefusedAccessIsNotDamage|TestStoresLost
 
 # The quick and the slow tests of the commands that have goroutines of their own.
 COMMANDS      = ^Test(BlockedLogDoesNotStopTheNode|LocalOnBusyPorts|RealGenerals|SignalsToANode)$$|^TestScripts$$/^single$$
