@@ -29,11 +29,12 @@ const (
 // applier applies blocks to an open state.
 type applier struct {
 	*Service
-	st      *state
-	fail    context.CancelCauseFunc
-	flushed time.Time
-	start   checkpoint // as stored when the state was opened
-	aside   bool       // there is an index that was set aside
+	st       *state
+	fail     context.CancelCauseFunc
+	flushed  time.Time
+	start    checkpoint // as stored when the state was opened
+	aside    bool       // there is an index that was set aside
+	supplied uint64     // the length of the journal after the last complete fetch
 
 	asideRecords func() uint64 // of the longest one
 }

@@ -24,7 +24,10 @@ var (
 )
 
 // refutations counts the indexes that were set aside, and whose records have led to a wrong root.
-type refutations struct{ signed, unsigned int }
+type refutations struct {
+	signed, unsigned int
+	supplied         uint64 // the records that peers had supplied when the counts began
+}
 
 // passPruned takes the state past blocks that the log here lacks, or past some of them.
 func (a *applier) passPruned(ctx context.Context) (trouble, err error) {
@@ -41,6 +44,10 @@ func (a *applier) passPruned(ctx context.Context) (trouble, err error) {
 	}
 	if trouble, err = a.fetchRecords(ctx); trouble != nil {
 		trouble = cmp.Or(own, trouble) // the records are not lost while the disk is only full or unreadable
+		// The wrong record may be one that a peer has replaced since, and the later ones may exist only here.
+		if a.supplied > a.refuted.supplied {
+			a.refuted = refutations{supplied: a.supplied}
+		}
 	}
 	return trouble, err
 }

@@ -341,19 +341,25 @@ func TestAnInterruptedRebuildGoesOn(t *testing.T) {
 	})
 }
 
-// The disk is below its minimum. A peer has all records.
+// newRigWithoutRoom has a disk that is below its minimum.
+func newRigWithoutRoom(t *testing.T) *rig {
+	r := newRig(t)
+	r.stop()
+	free, err := system.FreeSpace(t.TempDir())
+	must(t, err)
+	disk, err := store.Open(testnet.StoreDir(t), store.Options{MinFree: 2 * free})
+	must(t, err)
+	t.Cleanup(func() { disk.Close() })
+	r.config.Store = disk
+	r.config.Reader = logstore.NewReader(logstore.ReaderConfig{Store: disk, Keys: r.config.Keys, Height: disk.Height, Wait: r.grown.Wait})
+	r.start()
+	return r
+}
+
+// A peer has all records.
 func TestARebuildWithoutRoomDoesNotFillTheDisk(t *testing.T) {
 	testnet.Bubble(t, func(t *testing.T) {
-		r, peer := newRig(t), newRig(t)
-		r.stop()
-		free, err := system.FreeSpace(t.TempDir())
-		must(t, err)
-		disk, err := store.Open(testnet.StoreDir(t), store.Options{MinFree: 2 * free})
-		must(t, err)
-		t.Cleanup(func() { disk.Close() })
-		r.config.Store = disk
-		r.config.Reader = logstore.NewReader(logstore.ReaderConfig{Store: disk, Keys: r.config.Keys, Height: disk.Height, Wait: r.grown.Wait})
-		r.start()
+		r, peer := newRigWithoutRoom(t), newRig(t)
 		prunedHistory(1, r, peer)
 		r.moveAside()
 		r.asks(peer)
@@ -366,6 +372,88 @@ func TestARebuildWithoutRoomDoesNotFillTheDisk(t *testing.T) {
 		}
 		if got := r.Prunable(15); got != 15 {
 			t.Errorf("only %d of 15 blocks may be pruned, and the topics say: %v", got, r.Await(t.Context(), 15))
+		}
+	})
+}
+
+// The peer is gone for good, and may have had the last copy.
+func TestASilentPeerDelaysPruningOnlyWhileThereIsRoom(t *testing.T) {
+	for name, c := range map[string]struct {
+		newRig func(*testing.T) *rig
+		first  uint64
+	}{"room": {newRig, 5}, "no room": {newRigWithoutRoom, 7}} {
+		inBubble(t, name, func(t *testing.T) {
+			r := c.newRig(t)
+			h := prunedHistory(1, r)
+			must(t, os.RemoveAll(r.path(indexDir)))
+			r.asks(nil).Store(true)
+			r.start()
+			h.add(r)
+			r.prune(0)
+			if first := r.config.Reader.First(); first != c.first {
+				t.Errorf("the values begin with block %d, want %d", first, c.first)
+			}
+		})
+	}
+}
+
+// aheadOfItsPeer returns a stopped rig with 80 signed and pruned records, whose peer has the first 60.
+func aheadOfItsPeer(t *testing.T) (*rig, history) {
+	r, peer := newRig(t), newRig(t)
+	h := prunedHistory(1, r, peer)
+	r.start()
+	h.add(r)
+	r.prune(0)
+	r.stop()
+	r.asks(peer)
+	peer.start()
+	return r, h
+}
+
+func TestAPeerReplacesABadRecord(t *testing.T) {
+	for name, change := range map[string]func([]byte) []byte{"missing": deleted, "wrong": otherWriter} {
+		inBubble(t, name, func(t *testing.T) {
+			r, h := aheadOfItsPeer(t)
+			r.edit(indexDir, numbered(recordKey, 30), change)
+			r.moveAside()
+			r.start()
+			rest()
+			rest()
+			h.compare(r)
+		})
+	}
+}
+
+func TestRebuildsEndIfNoPeerHasTheBadRecord(t *testing.T) {
+	testnet.Bubble(t, func(t *testing.T) {
+		r, _ := aheadOfItsPeer(t)
+		r.edit(indexDir, numbered(recordKey, 70), otherWriter)
+		r.moveAside()
+		r.start()
+		for range 6 {
+			rest()
+		}
+		r.servesNothing()
+		if r.hasAsides(1); r.rebuilds.Load() != 2 {
+			t.Errorf("%d rebuilds have failed, want one before the peer's records and one after them", r.rebuilds.Load())
+		}
+	})
+}
+
+// The head is of block 3 in era 1. A forced restart after block 2 has dropped that block, and one after block 3 has not.
+func TestTheEraDecidesOnAHeadWithAPrunedHeader(t *testing.T) {
+	testnet.Bubble(t, func(t *testing.T) {
+		r := newRig(t)
+		prunedHistory(1, r)
+		disk := r.config.Store
+		_, err := disk.DropNames(1, 4)
+		must(t, err, disk.CommitCertified(nil, []store.Certificate{{Height: 5, Data: []byte("unread")}}), disk.DropBlocks(4, nil))
+		for end, want := range map[uint64]uint64{2: 0, 3: 3} {
+			r.config.Keys.Ended = bft.Ended{{Height: end}}
+			s := New(r.config)
+			if must(t, s.loadHead()); s.signedHeight() != want {
+				t.Errorf("era 1 ends with block %d: the head is of block %d, want %d", end, s.signedHeight(), want)
+			}
 		}
 	})
 }

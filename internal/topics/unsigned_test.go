@@ -198,3 +198,41 @@ func TestOneHasTheRecordsAndAnotherTheHead(t *testing.T) {
 		h.compare(r)
 	})
 }
+
+// The runbook's step for a last copy that nobody else can sign.
+func TestACopiedAsideLetsAnotherNodeSign(t *testing.T) {
+	testnet.Bubble(t, func(t *testing.T) {
+		r, last := newRig(t), newRig(t)
+		h := prunedHistory(1, r, last)
+		for _, r := range []*rig{r, last} {
+			r.silent.Store(true)
+			r.start()
+		}
+		h.add(r, last)
+		for _, r := range []*rig{r, last} {
+			r.prune(0)
+			r.stop()
+			r.moveAside()
+		}
+		r.edit(asideDirs[0], recordKey, deleted)
+		r.asks(last)
+		last.start()
+		r.start()
+		rest()
+		r.servesNothing()
+		last.servesNothing()
+
+		r.stop()
+		must(t, os.CopyFS(r.path(asideDirs[1]), os.DirFS(last.path(asideDirs[0]))))
+		r.start()
+		rest()
+		own, err := r.Head(t.Context(), 6)
+		theirs, failed := last.Head(t.Context(), 6)
+		if must(t, err, failed); own.Root != theirs.Root {
+			t.Fatalf("the nodes would sign the roots %v and %v", own.Root, theirs.Root)
+		}
+		r.silent.Store(false)
+		rest()
+		h.compare(r)
+	})
+}
