@@ -6,6 +6,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"slices"
+	"sync"
 	"syscall"
 	"testing"
 	"time"
@@ -101,8 +102,13 @@ func overlay(t *testing.T, patches []mutants.Patch) string {
 	return "-overlay=" + file
 }
 
+// building lets the second build find the packages of the first in the cache.
+var building sync.Mutex
+
 // buildWithKnobs builds the daemon, with the bug that [bugEnv] names if there is one.
 func buildWithKnobs(t *testing.T) (program string) {
+	building.Lock()
+	defer building.Unlock()
 	program = filepath.Join(t.TempDir(), "abad")
 	flag := overlay(t, slices.Concat(knobPatches, pastBugs[os.Getenv(bugEnv)]))
 	if out, err := exec.Command("go", "build", flag, "-ldflags", "-s -w", "-o", program, "../../cmd/abad").CombinedOutput(); err != nil {

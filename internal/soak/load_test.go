@@ -33,7 +33,7 @@ func (c *cluster) load(perNode int) *load {
 	for i, d := range c.nodes {
 		for w := range perNode {
 			l.done.Go(func() {
-				for n := 0; l.stopping.Err() == nil; n++ {
+				for n := range l.turns {
 					l.submit(d.client, fmt.Sprintf("node %d, client %d, value %d", i, w, n))
 				}
 			})
@@ -41,6 +41,15 @@ func (c *cluster) load(perNode int) *load {
 	}
 	c.t.Cleanup(l.stop)
 	return l
+}
+
+// turns yields the numbers of a client's values until the load ends. The pace leaves processor time for what the test waits for.
+func (l *load) turns(yield func(int) bool) {
+	tick := time.NewTicker(50 * time.Millisecond)
+	defer tick.Stop()
+	for n := 0; l.stopping.Err() == nil && yield(n); n++ {
+		<-tick.C
+	}
 }
 
 func (l *load) submit(node *client.Client, value string) {

@@ -139,7 +139,7 @@ func (m *mixed) goBack(i int, converted bool) {
 // has a receipt.
 func (l *load) oldClient(old string, node int) {
 	l.done.Go(func() {
-		for n := 0; l.stopping.Err() == nil; n++ {
+		for n := range l.turns {
 			id, value := client.NewID(), fmt.Sprintf("old client of node %d, value %d", node, n)
 			l.mu.Lock()
 			l.values[id] = value
