@@ -1,6 +1,7 @@
 package topics
 
 import (
+	"context"
 	"encoding/binary"
 	"errors"
 	"io/fs"
@@ -15,6 +16,7 @@ import (
 	"github.com/syndtr/goleveldb/leveldb/util"
 
 	"abad/internal/system"
+	"abad/internal/topictree"
 )
 
 // asideDirs have damaged indexes, until there is a good one. Their records may be the last in the cluster. There are two,
@@ -73,27 +75,74 @@ func countRecords(path string) (count uint64) {
 	return count
 }
 
-// contradicts reports whether a damaged index had another root after as many records. Its versions are not believed if
-// they lack the root of the head.
-func contradicts(path string, head *keptHead, v version) bool {
-	believed := head == nil || head.Root.IsZero()
+// findHole returns the first record after so many others that the indexes lack, counted from 1. It returns 0 unless they
+// have a later one up to a block.
+func findHole(ctx context.Context, paths []string, have, block uint64) uint64 {
+	later := "" // the key of such a record
+	for _, path := range paths {
+		for item, err := range scanDamaged(path, recordKey, numbered(recordKey, have)) {
+			if err != nil || ctx.Err() != nil {
+				return 0
+			}
+			r, malformed := topictree.DecodeRecord(item.value)
+			if malformed != nil {
+				continue
+			}
+			if r.Block > block {
+				break
+			}
+			if item.key != numbered(recordKey, have) {
+				later = max(later, item.key)
+				break
+			}
+			have++
+		}
+	}
+	if later <= numbered(recordKey, have) {
+		return 0
+	}
+	return have + 1
+}
+
+// contradicts reports whether a damaged index had another root after as many records. A root without its node is not
+// believed, because the version may be what is damaged.
+func contradicts(path string, v version) bool {
+	var old version
 	for data := range readDamaged(path, versionKey, 1) {
-		var old version
-		if _, err := binary.Decode(data, binary.BigEndian, &old); err != nil {
+		if _, err := binary.Decode(data, binary.BigEndian, &old); err != nil || old.Records == v.Records {
 			break
 		}
-		believed = believed || old.Root == head.Root
-		if old.Records == v.Records {
-			return believed && old.Root != v.Root
-		}
+	}
+	if old.Records != v.Records || old.Root == v.Root {
+		return false
+	}
+	for range scanDamaged(path, nodeKey+string(old.Root[:]), "") {
+		return true
 	}
 	return false
 }
 
-// readDamaged yields the values of numbered keys in a damaged index, from a number up to the first one that is lost. Its
-// errors are those of the system, which may pass. It writes only if LevelDB has to find its tables anew.
+// readDamaged yields the values of numbered keys in a damaged index, from a number up to the first one that is lost.
 func readDamaged(path, prefix string, number uint64) iter.Seq2[[]byte, error] {
 	return func(yield func([]byte, error) bool) {
+		for item, err := range scanDamaged(path, prefix, numbered(prefix, number)) {
+			if err == nil && item.key != numbered(prefix, number) || !yield(item.value, err) {
+				return
+			}
+			number++
+		}
+	}
+}
+
+type keyValue struct {
+	key   string
+	value []byte
+}
+
+// scanDamaged yields what is left of the keys with a prefix, from one of them on. Its errors are those of the system, which
+// may pass. It writes only if LevelDB has to find its tables anew.
+func scanDamaged(path, prefix, from string) iter.Seq2[keyValue, error] {
+	return func(yield func(keyValue, error) bool) {
 		read := func(db *leveldb.DB, err error) error {
 			if err != nil {
 				return err
@@ -101,11 +150,11 @@ func readDamaged(path, prefix string, number uint64) iter.Seq2[[]byte, error] {
 			defer db.Close()
 			it := db.NewIterator(util.BytesPrefix([]byte(prefix)), &opt.ReadOptions{DontFillCache: true})
 			defer it.Release()
-			for some := it.Seek([]byte(numbered(prefix, number))); some && string(it.Key()) == numbered(prefix, number); some = it.Next() {
-				if !yield(slices.Clone(it.Value()), nil) {
+			for some := it.Seek([]byte(from)); some; some = it.Next() {
+				if !yield(keyValue{string(it.Key()), slices.Clone(it.Value())}, nil) {
 					return nil
 				}
-				number++
+				from = string(it.Key()) + "\x00"
 			}
 			return it.Error()
 		}
@@ -118,7 +167,7 @@ func readDamaged(path, prefix string, number uint64) iter.Seq2[[]byte, error] {
 			err = classify(read(leveldb.RecoverFile(path, &lenient)))
 		}
 		if err != nil && !errors.Is(err, errDamaged) {
-			yield(nil, err)
+			yield(keyValue{}, err)
 		}
 	}
 }

@@ -24,10 +24,7 @@ var (
 )
 
 // refutations counts the indexes that were set aside, and whose records have led to a wrong root.
-type refutations struct {
-	signed, unsigned int
-	supplied         uint64 // the records that peers had supplied when the counts began
-}
+type refutations struct{ signed, unsigned int }
 
 // passPruned takes the state past blocks that the log here lacks, or past some of them.
 func (a *applier) passPruned(ctx context.Context) (trouble, err error) {
@@ -44,9 +41,8 @@ func (a *applier) passPruned(ctx context.Context) (trouble, err error) {
 	}
 	if trouble, err = a.fetchRecords(ctx); trouble != nil {
 		trouble = cmp.Or(own, trouble) // the records are not lost while the disk is only full or unreadable
-		// The wrong record may be one that a peer has replaced since, and the later ones may exist only here.
-		if a.supplied > a.refuted.supplied {
-			a.refuted = refutations{supplied: a.supplied}
+		if head := a.lastHead(); a.aside && (head == nil || head.Root.IsZero()) {
+			err = a.borrowHead(ctx)
 		}
 	}
 	return trouble, err
@@ -71,13 +67,20 @@ func (a *applier) salvage(ctx context.Context) (trouble, err error) {
 	if refuted >= len(sources) || target > max(signed, a.start.Height) || target <= st.Height || target < st.last.Block {
 		return nil, nil
 	}
+	// A copy across a hole would be refuted, and take the state's good records with it. A peer may yet fill the hole.
+	if room, _ := a.conf.Store.Room(); room >= store.RoomAmple && st.last.Records >= a.pastHole {
+		a.pastHole = findHole(ctx, sources[refuted:], st.last.Records, target)
+	}
+	if st.last.Records < a.pastHole {
+		return nil, nil
+	}
 	whole := false
 	for _, path := range sources[refuted:] {
 		var failed error
 		if whole, failed, err = a.copyRecords(ctx, path, target); err != nil {
 			return nil, err
 		}
-		if st.Unchecked > signed && contradicts(path, a.lastHead(), st.last) { // or a node might sign its own wrong records
+		if st.Unchecked > signed && contradicts(path, st.last) { // or a node might sign its own wrong records
 			return nil, errWrongRoot
 		}
 		if trouble = cmp.Or(trouble, failed); whole {

@@ -159,8 +159,12 @@ func TestWrongRecordsAreNeverServed(t *testing.T) {
 				if a, _ := r.Answer(t.Context(), Request{From: 1}, nil); !a.Lacks || len(a.Records) > 0 {
 					t.Errorf("it gives a peer %+v", a)
 				}
-				if r.hasAsides(1); r.rebuilds.Load() != 1 {
-					t.Errorf("%d rebuilds have failed, want one", r.rebuilds.Load())
+				want := int64(1)
+				if name == "malformed" || name == "missing" { // a hole is seen before the copy
+					want = 0
+				}
+				if r.hasAsides(1); r.rebuilds.Load() != want {
+					t.Errorf("%d rebuilds have failed, want %d", r.rebuilds.Load(), want)
 				}
 				peer.start()
 				down.Store(false)
@@ -395,49 +399,6 @@ func TestASilentPeerDelaysPruningOnlyWhileThereIsRoom(t *testing.T) {
 			}
 		})
 	}
-}
-
-// aheadOfItsPeer returns a stopped rig with 80 signed and pruned records, whose peer has the first 60.
-func aheadOfItsPeer(t *testing.T) (*rig, history) {
-	r, peer := newRig(t), newRig(t)
-	h := prunedHistory(1, r, peer)
-	r.start()
-	h.add(r)
-	r.prune(0)
-	r.stop()
-	r.asks(peer)
-	peer.start()
-	return r, h
-}
-
-func TestAPeerReplacesABadRecord(t *testing.T) {
-	for name, change := range map[string]func([]byte) []byte{"missing": deleted, "wrong": otherWriter} {
-		inBubble(t, name, func(t *testing.T) {
-			r, h := aheadOfItsPeer(t)
-			r.edit(indexDir, numbered(recordKey, 30), change)
-			r.moveAside()
-			r.start()
-			rest()
-			rest()
-			h.compare(r)
-		})
-	}
-}
-
-func TestRebuildsEndIfNoPeerHasTheBadRecord(t *testing.T) {
-	testnet.Bubble(t, func(t *testing.T) {
-		r, _ := aheadOfItsPeer(t)
-		r.edit(indexDir, numbered(recordKey, 70), otherWriter)
-		r.moveAside()
-		r.start()
-		for range 6 {
-			rest()
-		}
-		r.servesNothing()
-		if r.hasAsides(1); r.rebuilds.Load() != 2 {
-			t.Errorf("%d rebuilds have failed, want one before the peer's records and one after them", r.rebuilds.Load())
-		}
-	})
 }
 
 // The head is of block 3 in era 1. A forced restart after block 2 has dropped that block, and one after block 3 has not.

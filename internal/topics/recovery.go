@@ -165,7 +165,7 @@ func (a *applier) fetchRecords(ctx context.Context) (trouble, err error) {
 			if st.last.Root != head.Root {
 				return nil, errWrongRoot
 			}
-			st.Height, st.Unchecked, a.supplied = head.Header.Epoch, 0, count
+			st.Height, st.Unchecked = head.Header.Epoch, 0
 			return nil, nil
 		}
 		if err := a.upkeep(); err != nil {

@@ -139,16 +139,18 @@ func TestUnsignedRecordsWaitForAHead(t *testing.T) {
 
 // Only the derived part is wrong. Every record is right.
 func TestWrongVersionsDoNotRefuteRightRecords(t *testing.T) {
-	testnet.Bubble(t, func(t *testing.T) {
-		r := newRig(t)
-		h := unsignedTail(r, newRig(t))
-		r.edit(indexDir, versionKey, flipped)
-		r.moveAside()
-		r.silent.Store(false)
-		r.start()
-		rest()
-		h.compare(r)
-	})
+	for name, prefix := range map[string]string{"all": versionKey, "the last": numbered(versionKey, 4)} {
+		inBubble(t, name, func(t *testing.T) {
+			r := newRig(t)
+			h := unsignedTail(r, newRig(t))
+			r.edit(indexDir, prefix, flipped)
+			r.moveAside()
+			r.silent.Store(false)
+			r.start()
+			rest()
+			h.compare(r)
+		})
+	}
 }
 
 // last has all signed records, up to block 3, and r has all blocks after that.
