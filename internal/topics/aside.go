@@ -104,20 +104,24 @@ func findHole(ctx context.Context, paths []string, have, block uint64) uint64 {
 	return have + 1
 }
 
-// contradicts reports whether a damaged index had another root after as many records. A root without its node is not
-// believed, because the version may be what is damaged.
-func contradicts(path string, v version) bool {
-	var old version
-	for data := range readDamaged(path, versionKey, 1) {
-		if _, err := binary.Decode(data, binary.BigEndian, &old); err != nil || old.Records == v.Records {
-			break
+// contradicts reports whether a damaged index had another root after as many records. Its versions are not believed if
+// they lack the root of the head, or if its map has the root in question.
+func contradicts(path string, head *keptHead, v version) bool {
+	for _, err := range scanDamaged(path, nodeKey+string(v.Root[:]), "") {
+		if err == nil {
+			return false
 		}
 	}
-	if old.Records != v.Records || old.Root == v.Root {
-		return false
-	}
-	for range scanDamaged(path, nodeKey+string(old.Root[:]), "") {
-		return true
+	believed := head == nil || head.Root.IsZero()
+	for data := range readDamaged(path, versionKey, 1) {
+		var old version
+		if _, err := binary.Decode(data, binary.BigEndian, &old); err != nil {
+			break
+		}
+		believed = believed || old.Root == head.Root
+		if old.Records == v.Records {
+			return believed && old.Root != v.Root
+		}
 	}
 	return false
 }

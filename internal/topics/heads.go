@@ -238,32 +238,11 @@ func (s *Service) renewHead(ctx context.Context) error {
 	})
 }
 
-// borrowHead takes the latest head of the peers. After the loss of a store, nothing else can check the records that are left.
-func (s *Service) borrowHead(ctx context.Context) error {
-	var latest proof.TopicHead
-	for _, peer := range s.conf.Peers {
-		asking, cancel := context.WithTimeout(ctx, askTimeout)
-		a, err := s.conf.Ask(asking, peer, Request{})
-		cancel()
-		head := a.Proof.Head
-		if err == nil && head.Header.Epoch > latest.Header.Epoch &&
-			s.conf.Keys.Present.Verify(head.Message(), head.Certificate) == nil && s.checkHeader(head.Header) == nil {
-			latest = head
-		}
-	}
-	if latest.Root.IsZero() {
-		return nil
-	}
-	return s.setHead(latest)
-}
-
 var errOtherBlock = errors.New("its head is of a block that a forced restart has dropped")
 
-// setHead keeps a head by the present key, unless there is a better one. A later head is better
+// setHead keeps a head by the present key, unless there is a better one. Only keepHead calls it. A later head is better
 // even without its map, since a rebuild is checked against it.
 func (s *Service) setHead(signed proof.TopicHead) error {
-	s.settingHead.Lock()
-	defer s.settingHead.Unlock()
 	head := keptHead{signed, s.present}
 	head.Links = s.conf.Links
 	s.mu.Lock()

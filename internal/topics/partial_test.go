@@ -3,7 +3,6 @@ package topics
 import (
 	"context"
 	"errors"
-	"math/rand/v2"
 	"os"
 	"sync/atomic"
 	"testing"
@@ -115,28 +114,20 @@ func TestTheSecondAsideIsTriedAfterThePeer(t *testing.T) {
 	})
 }
 
-// The peer lacked records during an earlier repair. It has them now, but is down.
+// The peer lacked records during an earlier repair. It may have them now, but is down.
 func TestASecondLossAsksThePeersAgain(t *testing.T) {
 	testnet.Bubble(t, func(t *testing.T) {
 		r, peer := newRig(t), newRig(t)
 		h := prunedHistory(1, r, peer)
-		r.start()
-		h.add(r, peer)
-		r.prune(0)
-		r.stop()
-		peer.drop(6)
-		r.edit(indexDir, numbered(recordKey, 30), deleted)
-		r.moveAside()
-		down, back := r.asks(peer), peer.asks(r)
-		back.Store(true)
+		must(t, os.RemoveAll(peer.path(indexDir)), os.Rename(r.path(indexDir), r.path("away")))
+		down := r.asks(peer)
 		peer.start()
 		r.start()
 		rest()
-		back.Store(false)
+		must(t, os.Rename(r.path("away"), r.path(asideDirs[0])))
 		rest()
 		h.compare(r)
-		h.compare(peer)
-		peer.stop()
+		must(t, removeAsides(r.config.Dir))
 		down.Store(true)
 		must(t, os.RemoveAll(r.path(indexDir)))
 		h.add(r) // the flush finds the loss
@@ -145,8 +136,8 @@ func TestASecondLossAsksThePeersAgain(t *testing.T) {
 		if _, checks := r.Status(); len(checks) == 0 {
 			t.Error("it is ready, though a silent peer has the last copy")
 		}
-		if got := r.Prunable(8); got > 6 {
-			t.Errorf("blocks up to %d may be pruned, though the last copy ends with block 6", got)
+		if got := r.Prunable(7); got > 5 {
+			t.Errorf("blocks up to %d may be pruned, though the last copy ends with block 5", got)
 		}
 	})
 }
@@ -180,29 +171,19 @@ func TestAHoleDoesNotCostFetchedRecords(t *testing.T) {
 	})
 }
 
-// r has lost its store but not its index. One peer has the head but no records, and the other forges a later head.
-func TestAnAsideIsCheckedAgainstAPeersHead(t *testing.T) {
+// The runbook's step for a copy that cannot prove its records: last was interrupted while it fetched those after its head.
+func TestANodeChecksACopiedIndexAgainstItsOwnHead(t *testing.T) {
 	testnet.Bubble(t, func(t *testing.T) {
-		r, peer := newRig(t), newRig(t)
-		r.stop()
-		h := history{model{}, rand.New(rand.NewPCG(1, 0))}
-		h.add(r, peer)
-		r.grow()
-		peer.prune(0)
-		peer.stop()
-		r.drop(1)
-		must(t, os.Rename(peer.path(indexDir), r.path(asideDirs[0])))
-		later, err := r.header(2)
-		must(t, err)
-		r.config.Peers = []bft.ID{1, 2}
-		r.config.Ask = func(ctx context.Context, id bft.ID, q Request) (Answer, error) {
-			a, err := peer.Answer(ctx, q, nil)
-			if id == 2 {
-				a.Proof.Head.Header, a.Proof.Head.Root = later, bft.Hash{1}
-			}
-			return a, err
-		}
+		r, last, peer := newRig(t), newRig(t), newRig(t)
+		h := prunedHistory(2, r, last, peer)
 		peer.start()
+		h.add(peer, r, last)
+		last.drop(6)
+		last.getsOnce(peer.part(60, 61))
+		last.start()
+		rest()
+		last.stop()
+		must(t, os.RemoveAll(r.path(indexDir)), os.CopyFS(r.path(asideDirs[1]), os.DirFS(last.path(indexDir))))
 		r.start()
 		rest()
 		h.compare(r)

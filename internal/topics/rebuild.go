@@ -41,9 +41,6 @@ func (a *applier) passPruned(ctx context.Context) (trouble, err error) {
 	}
 	if trouble, err = a.fetchRecords(ctx); trouble != nil {
 		trouble = cmp.Or(own, trouble) // the records are not lost while the disk is only full or unreadable
-		if head := a.lastHead(); a.aside && (head == nil || head.Root.IsZero()) {
-			err = a.borrowHead(ctx)
-		}
 	}
 	return trouble, err
 }
@@ -80,7 +77,7 @@ func (a *applier) salvage(ctx context.Context) (trouble, err error) {
 		if whole, failed, err = a.copyRecords(ctx, path, target); err != nil {
 			return nil, err
 		}
-		if st.Unchecked > signed && contradicts(path, st.last) { // or a node might sign its own wrong records
+		if st.Unchecked > signed && contradicts(path, a.lastHead(), st.last) { // or a node might sign its own wrong records
 			return nil, errWrongRoot
 		}
 		if trouble = cmp.Or(trouble, failed); whole {

@@ -112,8 +112,6 @@ type Service struct {
 	known      uint64    // the journal has at least so many records
 	offered    uint64    // a peer has offered the records up to this block, and there was no room
 
-	settingHead sync.Mutex
-
 	saving sync.Mutex
 	saved  checkpoint
 }

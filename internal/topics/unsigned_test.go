@@ -84,6 +84,7 @@ func TestWrongRecordsDoNotSignThemselves(t *testing.T) {
 		r := newRig(t)
 		unsignedTail(r, newRig(t))
 		r.edit(indexDir, numbered(recordKey, 70), otherWriter)
+		r.edit(indexDir, nodeKey, deleted) // so only the versions tell
 		r.moveAside()
 		r.silent.Store(false)
 		r.start()
