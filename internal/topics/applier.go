@@ -34,7 +34,7 @@ type applier struct {
 	flushed  time.Time
 	start    checkpoint // as stored when the state was opened
 	aside    bool       // there is an index that was set aside
-	pastHole uint64     // those indexes are of no use until the state has so many records
+	pastHole uint64     // those indexes are of no use until the state has this many records
 
 	asideRecords func() uint64 // of the longest one
 }
@@ -83,7 +83,7 @@ func (a *applier) show() {
 		room, _ := a.conf.Store.Room()
 		prunable = prunable && room < store.RoomAmple // the blocks are needed again if the records are wrong
 	}
-	// Only this goroutine writes nowhere. What the peers lacked during one repair says nothing about the next.
+	// What the peers lacked during one repair says nothing about the next. a.nowhere has no other writer, so this read needs no lock.
 	repaired := a.nowhere && len(a.conf.Peers) > 0 && st.Unchecked == 0 && st.Height >= a.conf.Reader.Lacking().Last()
 	a.update(func() {
 		a.rebuilding, a.nowhere = rebuilding, a.nowhere && !repaired

@@ -75,10 +75,10 @@ func countRecords(path string) (count uint64) {
 	return count
 }
 
-// findHole returns the first record after so many others that the indexes lack, counted from 1. It returns 0 unless they
-// have a later one up to a block.
+// findHole returns the number, counted from 1, of the first missing record after record have. It returns 0 if no later
+// record up to the given block has survived, since the journal may simply end there.
 func findHole(ctx context.Context, paths []string, have, block uint64) uint64 {
-	later := "" // the key of such a record
+	later := "" // the key of a record after the hole
 	for _, path := range paths {
 		for item, err := range scanDamaged(path, recordKey, numbered(recordKey, have)) {
 			if err != nil || ctx.Err() != nil {
