@@ -8,45 +8,12 @@ import (
 
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/logstore"
-	"abad/internal/outcome"
 	"abad/internal/pace"
 	"abad/internal/replica"
 	"abad/ledger"
 )
 
 // The driver calls what is in this file, on its goroutine.
-
-// Restore takes in the stored batches that are in no block, and gives each to hold.
-func (p *Pool) Restore(hold func(ledger.In)) error {
-	self := p.peers.Self
-	for b := range p.conf.Store.Pending() {
-		data, err := logstore.ReadBatch(p.conf.Store, b.Digest)
-		if err != nil {
-			return err
-		}
-		names, err := batch.Check(data)
-		if err != nil {
-			return fmt.Errorf("stored batch %s: %w", b.Digest.Short(), err)
-		}
-		stale := b.Author != ownBatches && p.intake.stamp.mayBeForgotten(data)
-		if b.Author == ownBatches {
-			p.restored = append(p.restored, b.Digest)
-		}
-		if !p.peers.Quorum.Valid(b.Author) { // it is ownBatches, or was a member once
-			b.Author = self
-		}
-		sealed := countSealed(data)
-		if p.intake.sealed.never(sealed) { // from an era with rules 0, and by no node of this release
-			p.conf.Log.Warn("a pending batch has too many sealed values for any block and is skipped", "batch", b.Digest.Short())
-			continue
-		}
-		p.intake.charge(b.Digest, pendingBatch{account: account{id: b.Author}, size: int64(b.Size), sealed: sealed, listed: true}) // as far as is known
-		urgent := b.Author == self && logstore.HasAny(data, outcome.May)
-		hold(ledger.Hold{Digest: b.Digest, Author: b.Author, Values: names, Sealed: sealed, Urgent: urgent, Stale: stale})
-	}
-	return nil
-}
 
 // Pack closes the open batch, if there is one, and sends it off.
 func (p *Pool) Pack() (b QueuedBatch, some bool, err error) {

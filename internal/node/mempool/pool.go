@@ -8,7 +8,7 @@
 //	intake.go     receives the batches of peers, within each author's limits
 //	fetcher.go    pulls batches that a header lists and that did not come
 //	budget.go     the members' byte quotas, which treasurer.go keeps up to date; sealedload.go limits sealed values
-//	consensus.go  what the driver calls
+//	consensus.go  what the driver calls; restore.go takes in the pending batches at a start
 //
 // [Pool.Run] has goroutines that launch, track and pull batches, and keep the quotas. It may call head and peers, which it asks
 // for batches and quotas, but never for blocks. It reaches the driver, and the blocks of package catchup, only through its [Config].
