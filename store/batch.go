@@ -57,9 +57,13 @@ func (s *Store) QueueBatch(digest bft.Hash, author bft.ID, data []byte) (stored 
 	if len(data) == 0 {
 		return func() error { return errors.New("put batch: it is empty") }
 	}
+	return s.queueBatch(digest, author, data, s.queueUnlessStored)
+}
+
+func (s *Store) queueBatch(digest bft.Hash, author bft.ID, data []byte, queue func(*pending, []byte) (*write, error)) (stored func() error) {
 	p, first := s.held.reserve(Pending{Digest: digest, Author: author, Size: len(data)})
 	if first {
-		p.put, p.err = s.queueReserved(p, data)
+		p.put, p.err = queue(p, data)
 		if p.put == nil {
 			s.held.forget([]*pending{p})
 		}
@@ -74,12 +78,16 @@ func (s *Store) QueueBatch(digest bft.Hash, author bft.ID, data []byte) (stored 
 	return stored
 }
 
-// queueReserved returns nil if there is an error or nothing to write.
-func (s *Store) queueReserved(p *pending, data []byte) (*write, error) {
+// queueUnlessStored returns nil if there is an error or nothing to write.
+func (s *Store) queueUnlessStored(p *pending, data []byte) (*write, error) {
 	old, err := s.hasBatch(p.Digest)
 	if err != nil || old {
 		return nil, err
 	}
+	return s.queueReserved(p, data)
+}
+
+func (s *Store) queueReserved(p *pending, data []byte) (*write, error) {
 	w := new(write)
 	w.batch(p.Digest, data)
 	w.set(numberKey(pendingKey, p.arrival), codec.Marshal(pendingRecord{p.Digest, uint64(p.Author), uint64(p.Size)}))
@@ -119,6 +127,12 @@ func (h *held) reserve(p Pending) (*pending, bool) {
 	h.arrivals++
 	h.pending[p.Digest] = e
 	return e, true
+}
+
+func (h *held) has(digest bft.Hash) bool {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	return h.pending[digest] != nil
 }
 
 func (h *held) keep(p *pending) {

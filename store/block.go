@@ -105,6 +105,9 @@ func (s *Store) blockWrite(b Block) (*write, error) {
 	if len(b.Record) > MaxRecord {
 		return nil, tooLarge(len(b.Record))
 	}
+	if err := s.copyRepeated(b); err != nil {
+		return nil, err
+	}
 	w := new(write)
 	w.set(numberKey(blockKey, b.Height), blockEntry{b.Taken, s.files.inUse(), b.Record}.encode())
 	w.set(numberKey(namesKey, b.Height), b.Names)
@@ -117,6 +120,27 @@ func (s *Store) blockWrite(b Block) (*write, error) {
 	}
 	w.applied = func() { s.noteTaken(gone) }
 	return w, nil
+}
+
+// copyRepeated makes a pending copy of each batch that a block shares with another one, which may be pruned first. A batch
+// that cannot be read is left to repair.
+func (s *Store) copyRepeated(b Block) error {
+	for _, d := range b.Taken {
+		if s.held.has(d) {
+			continue
+		}
+		if there, err := s.presence(d); err != nil || there.height == b.Height {
+			continue
+		}
+		data, err := s.Batch(d)
+		if err != nil {
+			continue
+		}
+		if err := s.queueBatch(d, 0, data, s.queueReserved)(); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // take adds to w that a block takes its pending batches, and returns these.

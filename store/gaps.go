@@ -120,6 +120,9 @@ func (s *Store) Fill(blocks []Block, certificates []Certificate) error {
 		case b.Height <= s.headless.Load():
 			continue
 		}
+		if err := s.copyRepeated(b); err != nil {
+			return err
+		}
 		isNew := s.inGap(b.Height)
 		if isNew { // it names no batch files, because later blocks have batches in earlier ones
 			w.set(numberKey(blockKey, b.Height), blockEntry{taken: slices.Concat(b.Taken, b.Gone), record: b.Record}.encode())

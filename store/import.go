@@ -197,12 +197,15 @@ func (s *Store) importBatches(from source, t *step) error {
 	t.values[h] = nil
 	var gone []bft.Hash
 	for _, d := range t.listed[h] {
-		_, err := s.locateConverted(d)
+		there, err := s.locateConverted(d)
 		if unlessDamaged(unlessNotFound(err)) != nil {
 			return err
 		}
 		if err != ErrNotFound || t.settles[d] {
 			t.Kept = t.Kept || !errors.Is(err, ErrNotFound) // by a step that a crash has interrupted
+			if h > t.pruned && there.height != h && !s.has(takenOf(d)) {
+				s.importRepeated(from, t, d)
+			}
 			continue
 		}
 		if h <= t.pruned {
@@ -227,6 +230,20 @@ func (s *Store) importBatches(from source, t *step) error {
 		}
 	}
 	return nil
+}
+
+// importRepeated gives block Done its own copy of a batch that is settled. One that cannot be read is left to repair.
+func (s *Store) importRepeated(from source, t *step, d bft.Hash) {
+	var data []byte
+	there, err := s.locateConverted(d)
+	if err == nil {
+		data, err = s.readStored(there)
+	} else {
+		data, err = from.get(digestKey(d))
+	}
+	if err == nil {
+		t.values[t.Done], t.bytes, t.Kept = append(t.values[t.Done], inMemory(d, data)), t.bytes+len(data), true
+	}
 }
 
 // eachUnsettled visits the batches of a source that are not settled, and its records of dropped ones.

@@ -199,3 +199,13 @@ func (s *Store) WasTaken(digest bft.Hash) (bool, error) {
 	}
 	return err == errDropped, unlessNotFound(err)
 }
+
+// InBlock reports whether a stored block lists a batch. The batch itself may be pruned, not fetched yet, or pending once more.
+func (s *Store) InBlock(digest bft.Hash) (in bool, err error) {
+	err = s.calls.do(func() error {
+		heights, err := s.hashes.find(digest[:])
+		in = slices.ContainsFunc(heights, func(h uint64) bool { return s.HasBlock(h) && s.droppedAt(h, digest) == errDropped })
+		return err
+	})
+	return in, err
+}

@@ -141,13 +141,8 @@ func ofBlock(s *store.Store, height uint64, d bft.Hash, err error) error {
 	if !errors.Is(err, store.ErrNotFound) {
 		return err
 	}
-	lacks, broken := Lacks(s, height)
-	dropped, broken2 := s.WasTaken(d) // with an earlier block
-	if broken := errors.Join(broken, broken2); broken != nil {
-		return broken
-	}
-	if lacks || dropped {
-		return err
+	if lacks, broken := Lacks(s, height); lacks || broken != nil {
+		return cmp.Or(broken, err)
 	}
 	return s.Corrupt(c, errors.New("it is missing"))
 }

@@ -154,7 +154,7 @@ func (r *Repairer) batch(ctx context.Context, c store.Corruption) (data []byte, 
 	if _, err := logstore.ReadBatch(s, c.Digest); err == nil {
 		return nil, nil
 	}
-	if pruned, err := s.WasTaken(c.Digest); pruned || err != nil {
+	if pruned, err := s.WasTaken(c.Digest); pruned && c.Height == 0 || err != nil { // a later block can have it too
 		return nil, err
 	}
 	if lacks, err := logstore.Lacks(s, c.Height); lacks || err != nil {
