@@ -61,6 +61,7 @@ type ownBatch struct {
 	sealed    int    // values
 	skippedBy uint64 // the first block for which its values were too early; 0: none
 
+	stamped   bool // it was stored before it was packed, so its bytes are final
 	urgent    bool // it has a record or a proposal of this node
 	clients   bool // it has a client's value
 	lookalike bool // it has a client's value that looks like a record
@@ -153,7 +154,7 @@ func (b *batcher) add(came time.Time, vs []batch.Value, record bool) (*Ticket, e
 	return t, nil
 }
 
-// requeue takes a batch of values that were too early for a block. They were admitted before, so no limit applies.
+// requeue takes a batch of values that are tried again. They were admitted before, so no limit applies.
 func (b *batcher) requeue(own *ownBatch) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -201,9 +202,12 @@ func (b *batcher) fits(v batch.Value) bool {
 func (b *batcher) limit() int64 { return b.limits.Backlog / 2 }
 
 func newOwnBatch() *ownBatch {
-	var salt [16]byte
+	return &ownBatch{builder: batch.NewBuilder(randomSalt()), since: time.Now(), result: newBatchResult()}
+}
+
+func randomSalt() (salt [16]byte) {
 	rand.Read(salt[:]) // never fails
-	return &ownBatch{builder: batch.NewBuilder(salt), since: time.Now(), result: newBatchResult()}
+	return salt
 }
 
 // next waits until there is a batch to pack, and returns it packed.

@@ -100,7 +100,7 @@ func (p *Pool) retryBatch(block *ledger.Block, early []ledger.EarlyValue, log *l
 			}
 		}
 	}
-	again, held := newOwnBatch(), newOwnBatch()
+	again, held := p.newRetry(), p.newRetry()
 	if again.skippedBy = own.skippedBy; again.skippedBy == 0 {
 		again.skippedBy = block.Header.Epoch
 	}
@@ -130,13 +130,8 @@ func (p *Pool) retryBatch(block *ledger.Block, early []ledger.EarlyValue, log *l
 		next.add(batch.At(own.data, v.Index), came)
 	}
 	own.result.mu.Unlock()
-	for _, b := range []*ownBatch{again, held} {
-		if len(b.submitted) > 0 {
-			data := b.builder.Bytes()
-			if err := p.conf.Store.PutBatch(batch.Digest(data), ownBatches, data); err != nil {
-				return err
-			}
-		}
+	if err := errors.Join(p.storeRetry(again), p.storeRetry(held)); err != nil {
+		return err
 	}
 	if len(again.submitted) > 0 {
 		p.batcher.requeue(again)

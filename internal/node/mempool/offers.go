@@ -48,9 +48,28 @@ func (p *Pool) launchPacked(ctx context.Context) error {
 // the next era.
 const ownBatches bft.ID = bft.MaxNodes
 
+// newRetry returns a batch for values that are tried again. It is stored before its launch, so it is stamped now: a later stamp
+// would change its digest, and leave the stored copy pending.
+func (p *Pool) newRetry() *ownBatch {
+	salt := randomSalt()
+	p.intake.stamp.put(salt[:])
+	return &ownBatch{builder: batch.NewBuilder(salt), since: time.Now(), result: newBatchResult(), stamped: true}
+}
+
+// storeRetry makes such a batch durable, unless it is empty.
+func (p *Pool) storeRetry(b *ownBatch) error {
+	if len(b.submitted) == 0 {
+		return nil
+	}
+	data := b.builder.Bytes()
+	return p.conf.Store.PutBatch(batch.Digest(data), ownBatches, data)
+}
+
 // launch stores a batch and sends it to the peers.
 func (p *Pool) launch(b *ownBatch) (QueuedBatch, error) {
-	p.intake.stamp.put(b.data)
+	if !b.stamped {
+		p.intake.stamp.put(b.data)
+	}
 	digest := batch.Digest(b.data)
 	names, err := batch.Check(b.data)
 	if err != nil {

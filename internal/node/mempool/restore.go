@@ -21,7 +21,11 @@ func (p *Pool) Restore(hold func(ledger.In)) error {
 		if err != nil {
 			return fmt.Errorf("stored batch %s: %w", b.Digest.Short(), err)
 		}
-		stale := b.Author != ownBatches && p.intake.stamp.mayBeForgotten(data)
+		logged, err := p.conf.Store.InBlock(b.Digest) // peers that remember it would vouch for no header with it
+		if err != nil {
+			return err
+		}
+		stale := logged || b.Author != ownBatches && p.intake.stamp.mayBeForgotten(data)
 		if b.Author == ownBatches {
 			p.restored = append(p.restored, b.Digest)
 		}
