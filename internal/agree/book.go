@@ -216,7 +216,12 @@ type snapshot struct {
 }
 
 // Encode returns the bytes that [Restore] reads.
-func (b *Book) Encode() []byte { return codec.Marshal(snapshot{b.height, b.open, b.kept, b.closed}) }
+func (b *Book) Encode() []byte { return b.EncodeAt(b.height) }
+
+// EncodeAt is [Book.Encode] for another height, at which the book was the same.
+func (b *Book) EncodeAt(height uint64) []byte {
+	return codec.Marshal(snapshot{height, b.open, b.kept, b.closed})
+}
 
 // Restore returns the book that [Book.Encode] has encoded. It trusts data, which comes
 // from this node's disk.

@@ -247,7 +247,8 @@ api = %[3]q
 # retain_headers = 0
 
 # Prune the values of older blocks even if another node does not have them yet, instead
-# of keeping up to twice the retention for it. Default: false.
+# of keeping up to twice the retention for it. Blocks that fewer than n-f members have are
+# never pruned. Default: false.
 # prune_anyway = false
 
 # How often the whole store is read and checked for corruption, such as "7d" or "36h".

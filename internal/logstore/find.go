@@ -46,6 +46,9 @@ func (r *Reader) Unindexed() uint64 { return r.ids.Missing(1, r.ids.LastGap()) }
 // Find returns the first value with an id. [ErrNotFound] means that no block up to the height before the call has it,
 // and [ErrPruned] that only a pruned one can. If the index lacks blocks that matter, the error is an [*IndexingError].
 func (r *Reader) Find(ctx context.Context, id batch.ValueID) (Receipt, error) {
+	if err := r.checkFilled(batch.Value{ID: id}); err != nil {
+		return Receipt{}, err
+	}
 	height, gap := r.Height(), r.ids.LastGap()
 	r.awaitIndex(ctx, gap+1, height)
 	first, err := r.find(ctx, id, height)
@@ -107,6 +110,9 @@ type Recalled struct {
 // Recall looks for values in the blocks up to a height, and in later ones that are indexed. It returns how many, from the
 // first on, have ids that no kept block has. If that is none, it says what the log has under the first id.
 func (r *Reader) Recall(ctx context.Context, height uint64, vs ...batch.Value) (unused int, got Recalled, err error) {
+	if err := r.checkFilled(vs...); err != nil {
+		return 0, got, err
+	}
 	// If earlier rules took an id before its time, the log itself has remembered it until then.
 	from := r.earliest(r.ids.LastGap(), vs...)
 	r.awaitIndex(ctx, from, height)
@@ -131,6 +137,17 @@ func (r *Reader) Recall(ctx context.Context, height uint64, vs ...batch.Value) (
 		return 0, got, nil
 	}
 	return 1, got, nil
+}
+
+// checkFilled returns an [ErrUnsure] if one of these values can be in a block that is being filled in.
+func (r *Reader) checkFilled(vs ...batch.Value) error {
+	if !r.filling() {
+		return nil
+	}
+	if last := max(r.Lacking().Last(), r.ids.LastSkipped()); r.earliest(last, vs...) <= last {
+		return fmt.Errorf("%w: it is still fetching the values of blocks up to %d", ErrUnsure, last)
+	}
+	return nil
 }
 
 func (r *Reader) awaitIndex(ctx context.Context, first, last uint64) {

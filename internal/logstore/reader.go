@@ -40,7 +40,7 @@ type provedIndex struct {
 	proof  []byte
 }
 
-// ReaderConfig describes a log. All fields are required, except for Want.
+// ReaderConfig describes a log. All fields are required, except for Want and Filling.
 type ReaderConfig struct {
 	Store *store.Store
 	Dir   string // of the store
@@ -58,6 +58,8 @@ type ReaderConfig struct {
 	Certify func(ctx context.Context, height uint64) (ledger.Certificate, error)
 	// FormerBeacon gets the beacon of a kept block, or one of an earlier key, from others. The certificate has nothing else.
 	FormerBeacon func(ctx context.Context, height uint64) (ledger.Certificate, error)
+	// Filling reports whether the values that the store lacks may be about to arrive. Lookups that need them are unsure meanwhile.
+	Filling func() bool
 	// Nameless says that the store keeps no names of the values that it lacks, like that of a follower.
 	Nameless bool
 }
@@ -174,11 +176,26 @@ func (r *Reader) Missing(height uint64, err error) error {
 	if !errors.Is(err, store.ErrNotFound) {
 		return err
 	}
-	if gap, in := r.Lacking().Around(height); in {
-		return GapError(gap)
+	gap, in := r.Lacking().Around(height)
+	if !in {
+		return notFound(err)
 	}
-	return notFound(err)
+	if skipped, _ := Skipped(r.conf.Store); r.filling() && skipped.Has(height) {
+		return fillingError(gap)
+	}
+	return GapError(gap)
 }
+
+func (r *Reader) filling() bool { return r.conf.Filling != nil && r.conf.Filling() }
+
+// fillingError is a [GapError] that may not last, and so also an [ErrUnsure].
+type fillingError GapError
+
+func (e fillingError) Error() string {
+	return fmt.Sprintf("this node is still fetching the values of blocks up to %d", e.Last)
+}
+
+func (e fillingError) Unwrap() []error { return []error{GapError(e), ErrUnsure} }
 
 func notFound(err error) error {
 	if errors.Is(err, store.ErrNotFound) && !errors.Is(err, ErrPruned) {
@@ -257,9 +274,6 @@ func (r *Reader) ProveIndex(height uint64) ([]byte, error) {
 		return nil, err
 	}
 	indexProof, err := proof.NewIndex(block, func(d bft.Hash, look func([]byte)) error { return LookTaken(r.conf.Store, height, d, look) })
-	if errors.Is(err, store.ErrNotFound) && !r.Lacks(height) { // an earlier block had the same batch, and is pruned
-		return nil, nil
-	}
 	if err == nil {
 		r.proved.Store(&provedIndex{height, indexProof})
 	}

@@ -151,6 +151,7 @@ func TestLifeWithoutOldHeaders(t *testing.T) {
 		c.renew()
 		c.startAll()
 		c.transferred(3)
+		eventually(t, "node 3 is ready", func() bool { return c.status(3).Ready })
 		for i := range c.nodes {
 			proves(i, kept)
 		}

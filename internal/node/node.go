@@ -57,17 +57,19 @@ type Node struct {
 	rules  ledger.Config
 	store  *store.Store
 
-	head      *head.Head
-	peers     peers.Peers
-	driver    *driver
-	rollback  *rollback.Guard
-	catchUp   *catchup.Syncer
-	transfer  *transfer.Transfer
-	unsealer  *unseal.Unsealer
-	topics    *topics.Service
-	repairer  *repair.Repairer
-	pruner    *logstore.Pruner
-	frontiers *fresh.Poll[replica.Frontier] // see [Node.Fresh]
+	head       *head.Head
+	peers      peers.Peers
+	driver     *driver
+	rollback   *rollback.Guard
+	catchUp    *catchup.Syncer
+	transfer   *transfer.Transfer
+	unsealer   *unseal.Unsealer
+	late       *unseal.Late
+	replicated *replicated
+	topics     *topics.Service
+	repairer   *repair.Repairer
+	pruner     *logstore.Pruner
+	frontiers  *fresh.Poll[replica.Frontier] // see [Node.Fresh]
 
 	entered  bool                  // see [Node.Entered]
 	restored atomic.Bool           // the driver has all that the store has
@@ -149,7 +151,7 @@ func (n *Node) restore() error {
 	if needed != nil {
 		return needed
 	}
-	err := n.Outcomes.Open() // the book may have begun anew with this era
+	err := cmp.Or(n.catchUp.Open(), n.Outcomes.Open()) // the book may have begun anew with this era
 	if err != nil {
 		return err
 	}
@@ -178,6 +180,7 @@ func (n *Node) Run(ctx context.Context) error {
 	serving.Go(func() { n.Index(ctx) })
 	serving.Go(func() { n.Anchor(ctx) })
 	serving.Go(func() { n.transfer.Run(ctx) })
+	serving.Go(func() { n.replicated.run(ctx) })
 	serving.Go(func() { n.runTopics(ctx) })
 	serving.Go(func() { n.askForTokenLists(ctx) })
 	err := n.run(ctx)
@@ -238,6 +241,9 @@ func (n *Node) vote(ctx context.Context) error {
 	part("catch-up", quiet(n.catchUp.Run))
 	part("state transfer", n.transfer.Watch)
 	part("older headers", func(ctx context.Context) error { return n.catchUp.Backfill(ctx, n.config.Retain.Headers) })
+	part("older values", func(ctx context.Context) error { return n.catchUp.FillValues(ctx, n.config.Retain) })
+	part("older openings", func(ctx context.Context) error { return n.repairer.Retry(ctx, n.late.Run) })
+	part("accepted values", func(ctx context.Context) error { return n.Mempool.Resubmit(ctx, n.catchUp.SkippedBatches) })
 	part("attester", quiet(n.Attester.Run))
 	part("agreements", n.Outcomes.Run)
 	<-ctx.Done()

@@ -31,6 +31,9 @@ func (n *Node) Status(ctx context.Context) (s Status, err error) {
 	s.Integrity = n.repairer.Status()
 	topics, checks := n.topics.Status()
 	s.Topics = topics
+	if n.catchUp.Filling() && s.Halted == "" {
+		checks = append(checks, api.ReadyCheck{Name: "values", Text: fmt.Sprintf("the node is fetching the values that its peers retain, newest first: at block %d", s.First-1)})
+	}
 	s.SetChecks(append(s.Checks, checks...)...)
 	return s, nil
 }

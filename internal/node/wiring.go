@@ -28,7 +28,6 @@ import (
 	"abad/internal/wire"
 	"abad/ledger"
 	"abad/net"
-	"abad/store"
 )
 
 // wire makes the parts. Each gets those before it, and functions for the few calls that go the other way.
@@ -51,6 +50,7 @@ func (n *Node) wire() (err error) {
 		Certify: func(ctx context.Context, h uint64) (ledger.Certificate, error) {
 			return n.Signer.Certify(ctx, h)
 		},
+		Filling:      func() bool { return n.catchUp.Filling() },
 		FormerBeacon: func(ctx context.Context, h uint64) (ledger.Certificate, error) { return n.Beacons.Get(ctx, h) },
 	})
 	n.wireTopics()
@@ -79,6 +79,9 @@ func (n *Node) wireParts(d *driver) (err error) {
 	}); err != nil {
 		return err
 	}
+	if n.replicated, err = newReplicated(n.peers, n.head, n.store); err != nil {
+		return err
+	}
 	if n.pruner, err = n.newPruner(); err != nil {
 		return err
 	}
@@ -104,7 +107,7 @@ func (n *Node) wireParts(d *driver) (err error) {
 	}
 	n.catchUp = catchup.New(catchup.Config{
 		Peers: n.peers, Head: n.head, Store: n.store, Reader: n.Reader, Signer: n.Signer, Batches: n.Mempool, Rules: n.rules, Keys: n.keys, Log: c.Log,
-		Tell: d.tell, FirstRemembered: n.firstRemembered, Filled: n.Beacons.BlocksStored,
+		Tell: d.tell, FirstRemembered: n.firstRemembered, Filled: n.Beacons.BlocksStored, FilledValues: n.filledValues,
 	})
 	if n.repairer, err = n.catchUp.NewRepairer(n.restored.Load, func() error { return n.unsealer.Rewind() }, n.scrubbed, c.Scrub); err != nil {
 		return err
@@ -127,8 +130,19 @@ func (n *Node) wireParts(d *driver) (err error) {
 		},
 	})
 	d.rollback, d.signer, d.mempool, d.catchUp, d.outcomes, d.decider = n.rollback, n.Signer, n.Mempool, n.catchUp, n.Outcomes, n.Outcomes.Decider()
-	n.unsealer, err = unseal.New(n.unsealing())
+	if n.unsealer, err = unseal.New(n.unsealing()); err != nil {
+		return err
+	}
+	late := n.unsealing()
+	late.Passed = func(context.Context, uint64, int) { n.head.Changed.Signal() }
+	n.late, err = unseal.NewLate(late)
 	return err
+}
+
+// filledValues shows readers the values of blocks that a state transfer has skipped.
+func (n *Node) filledValues(first, last uint64) error {
+	defer n.IndexFilled()
+	return n.late.Add(first, last)
 }
 
 // scrubbed hears of each block that the scrub has checked.
@@ -205,56 +219,4 @@ func (n *Node) unsealing() unseal.Config {
 			}
 		},
 	}
-}
-
-// newPruner makes the pruner of a node. It waits for peers that are behind, unless the operator has turned that off.
-func (n *Node) newPruner() (*logstore.Pruner, error) {
-	c := n.config
-	conf := logstore.PrunerConfig{
-		Store: n.store, Retain: c.Retain, Ended: c.Ended, Log: c.Log, Now: c.hooks.now,
-		Unneeded: n.lastUnneeded, Freed: func(bytes int64) { n.Mempool.Refund(bytes) },
-		RestoreFrom: func(height uint64) uint64 {
-			return n.driver.replica.Log().RestoreFrom(min(height, n.transfer.Oldest()))
-		},
-	}
-	if !c.PruneAnyway {
-		conf.Fetched = n.lastFetched
-	}
-	if len(c.Ended) > 0 {
-		conf.Old = c.Ended[0].Height
-	}
-	return logstore.NewPruner(conf)
-}
-
-// lastUnneeded is the last block whose values nobody needs: neither the agreements, the topics and the unsealer of this node, nor a
-// peer that continues from a snapshot.
-func (n *Node) lastUnneeded() uint64 {
-	// Asking for more than retention can give up would store the book of agreements, which a full disk may not take.
-	height := n.Height()
-	last := min(n.unsealer.Height(), height-min(height, n.config.Retain.Least))
-	if n.canWaitForPeers() {
-		last = min(last, n.transfer.Oldest())
-	}
-	return n.Outcomes.Prunable(n.topics.Prunable(last))
-}
-
-// lastFetched is [logstore.PrunerConfig].Fetched. A peer that has not reported yet may be anywhere. If the disk runs low, the
-// f peers that are furthest behind do not count.
-func (n *Node) lastFetched(pruned uint64) uint64 {
-	heights := []uint64{n.Height()}
-	for id := range n.peers.Others() {
-		if at := n.peers.Positions.Of(id).Certified; at >= pruned || !n.peers.Positions.Reported(id) {
-			heights = append(heights, at)
-		}
-	}
-	if slices.Sort(heights); n.canWaitForPeers() {
-		return heights[0]
-	}
-	return heights[max(len(heights)-n.quorum.Wait(), 0)]
-}
-
-// canWaitForPeers reports whether the disk has room for values that only a peer needs.
-func (n *Node) canWaitForPeers() bool {
-	room, _ := n.store.Room()
-	return room == store.RoomAmple
 }

@@ -186,9 +186,14 @@ func (s *Server) unreadable() error {
 	return nil
 }
 
+// prunedForGood reports whether an error is about values that this node is not about to fetch.
+func prunedForGood(err error) bool {
+	return errors.Is(err, logstore.ErrPruned) && !errors.Is(err, logstore.ErrUnsure)
+}
+
 // cannotRead explains why a reader cannot begin, and where the log of this node continues.
 func (s *Server) cannotRead(err error) error {
-	if !errors.Is(err, logstore.ErrPruned) {
+	if !prunedForGood(err) {
 		return err
 	}
 	p := s.pruned(err, "the values of this block were")

@@ -186,7 +186,7 @@ func (s *Server) getStream(w *reply, r *http.Request) error {
 	if r.Context().Err() != nil || errors.Is(err, node.ErrStopped) {
 		return nil // the client has gone or the server stops, and the stream ended between two events
 	}
-	if errors.Is(err, logstore.ErrPruned) {
+	if prunedForGood(err) {
 		document, _ := json.Marshal(s.explain(s.cannotRead(err)).document(w)) // it has only texts and numbers
 		_ = s.sendEvents(r.Context(), w, fmt.Appendf(nil, "event: gap\ndata: %s\n\n", document), false)
 		return nil

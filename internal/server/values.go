@@ -296,7 +296,7 @@ func (s *Server) find(r *http.Request, id batch.ValueID) (logstore.Receipt, erro
 	switch {
 	case errors.Is(err, logstore.ErrNotFound):
 		return place, notInLog(r, id, height)
-	case errors.Is(err, logstore.ErrPruned):
+	case prunedForGood(err):
 		return place, s.pruned(err, fmt.Sprintf("value %s may have been", id)).withHint("ask a node or follower that keeps all blocks")
 	}
 	return place, err

@@ -4,7 +4,8 @@
 //   - [Syncer.Run] fetches certified blocks whose votes are gone, with their batches, and gives them to the driver;
 //   - [Syncer.FetchAhead] gets blocks without payload for package mempool, whose clients wait for receipts;
 //   - [Syncer.NewRepairer] lets package repair replace corrupt records;
-//   - older.go and retained.go get the blocks and values before a snapshot, for package transfer.
+//   - older.go gets the blocks before a snapshot: first those that a start needs (base.go), and while the node votes again the other
+//     headers (backfill.go) and the values (retained.go). scarce.go checks those of a backup.
 //
 // It also serves such requests. It owns the copier of package logsync, the windows of its pulls, and the goroutines of Run. It may call
 // head, peers and signer, and reaches the driver and the batches of package mempool only through its [Config].
@@ -17,6 +18,7 @@ import (
 	"log/slog"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -72,6 +74,8 @@ type Config struct {
 	FirstRemembered func() uint64
 	// Filled hears of blocks that were stored below the last one.
 	Filled func(first, last uint64)
+	// FilledValues is [logstore.Filled], and tells those who read values.
+	FilledValues func(first, last uint64) error
 }
 
 // Syncer fetches certified blocks if peers have already deleted the votes that this node would
@@ -91,6 +95,7 @@ type Syncer struct {
 	progress  logsync.Progress
 	skips     logstore.SkipCheck
 	supplier  int // see [Syncer.nextSupplier]
+	filling   atomic.Bool
 
 	mu      sync.Mutex
 	lacking bft.IDSet // peers that lack the next blocks or their values

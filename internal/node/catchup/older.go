@@ -13,7 +13,6 @@ import (
 	"abad/internal/logstore"
 	"abad/internal/logsync"
 	"abad/internal/node/peers"
-	"abad/internal/pace"
 	"abad/internal/repair"
 	"abad/ledger"
 	"abad/store"
@@ -26,7 +25,7 @@ import (
 var (
 	ErrUnconfirmed = errors.New("too few peers give the same block")
 	ErrDropped     = errors.New("too few peers retain the header")
-	// ErrScarce is an [ErrUnconfirmed] that may last: a correct peer has dropped the header, and the silent ones may be faulty.
+	// ErrScarce is an [ErrUnconfirmed] that may last: some peers have dropped the header, and the silent ones may be faulty.
 	ErrScarce = fmt.Errorf("%w, and some have dropped its header", ErrUnconfirmed)
 	// ErrFork says that the blocks of the peers do not continue those of the store.
 	ErrFork = errors.New("the log of the peers does not continue that of the store")
@@ -36,8 +35,6 @@ const (
 	// olderBlocks is how many blocks an answer has at most, and olderCost what reading one of them takes.
 	olderBlocks = 1024
 	olderCost   = 15 * time.Microsecond
-	// Headers that cannot be had are asked for again after pauses that double.
-	firstBackfillPause, longestBackfillPause = time.Second, time.Hour
 )
 
 // fullAnswer reports whether an answer with so many blocks and bytes ends here.
@@ -63,37 +60,60 @@ func (c *Syncer) serveOlder(_ context.Context, from bft.ID, r peers.OlderRequest
 	return blocks, nil
 }
 
-// Confirmed returns the last block of a range and some before it, in descending order. Each has a certificate if some peer gives one.
-func (c *Syncer) Confirmed(ctx context.Context, first, last uint64) (blocks []logsync.Block, err error) {
-	r, enough := peers.OlderRequest{First: first, Last: last}, c.peers.Quorum.Amplify()
-	answers := map[bft.ID][]logsync.RawBlock{}
-	var agreed [][]byte
-	size, without := 0, 0
+// olderAnswers has the blocks that each peer gives, in descending order.
+type olderAnswers map[bft.ID][]logsync.RawBlock
+
+// askOlder asks all peers for blocks, until their answers so far are enough.
+func (c *Syncer) askOlder(ctx context.Context, r peers.OlderRequest, enough func(all olderAnswers, latest []logsync.RawBlock) bool) olderAnswers {
+	answers := olderAnswers{}
 	ctx, cancel := context.WithTimeout(ctx, peers.AskTimeout+c.peers.Patience())
 	defer cancel()
 	_ = c.peers.AskUntil(ctx, func(ctx context.Context, id bft.ID) (func() bool, error) {
 		list, err := peers.AskOlder.Ask(ctx, c.peers, id, r)
-		return func() bool {
-			if answers[id] = list; len(list) == 0 {
-				without++
-			}
-			for i := len(agreed); i < len(list) && !fullAnswer(r, i, size); i++ {
-				if countAt(answers, i, func(b logsync.RawBlock) bool { return bytes.Equal(b.Block, list[i].Block) }) < enough {
-					break
-				}
-				agreed, size = append(agreed, list[i].Block), size+len(list[i].Block)
-			}
-			return fullAnswer(r, len(agreed), size) || c.peers.Quorum.All()-1-without < enough
-		}, err
+		return func() bool { answers[id] = list; return enough(answers, list) }, err
 	})
-	switch {
-	case len(agreed) > 0:
-	case c.peers.Quorum.All()-1-without < enough:
-		return nil, fmt.Errorf("block %d: %w", last, ErrDropped)
-	case without >= enough:
-		return nil, fmt.Errorf("block %d: %w", last, ErrScarce)
-	default:
-		return nil, fmt.Errorf("block %d: %w", last, ErrUnconfirmed)
+	return answers
+}
+
+// without returns how many peers lack the first block.
+func (a olderAnswers) without() int {
+	return len(a) - countAt(a, 0, func(logsync.RawBlock) bool { return true })
+}
+
+// dropped reports whether only peers that may all be faulty can have the first block.
+func (a olderAnswers) dropped(q bft.Quorum) bool { return a.without() >= q.Wait()-1 }
+
+// failure returns the error for answers that do not confirm a block.
+func (a olderAnswers) failure(q bft.Quorum, height uint64) error {
+	why := ErrUnconfirmed
+	switch without := a.without(); {
+	case a.dropped(q):
+		why = ErrDropped
+	case without >= q.Amplify(), without > 0 && len(a) >= q.Wait()-1:
+		why = ErrScarce
+	}
+	return fmt.Errorf("block %d: %w", height, why)
+}
+
+// unavailable reports whether an error says that the correct peers alone may never confirm a block.
+func unavailable(err error) bool { return errors.Is(err, ErrDropped) || errors.Is(err, ErrScarce) }
+
+// Confirmed returns the last block of a range and some before it, in descending order. Each has a certificate if some peer gives one.
+func (c *Syncer) Confirmed(ctx context.Context, first, last uint64) (blocks []logsync.Block, err error) {
+	r, q := peers.OlderRequest{First: first, Last: last}, c.peers.Quorum
+	var agreed [][]byte
+	size := 0
+	answers := c.askOlder(ctx, r, func(answers olderAnswers, list []logsync.RawBlock) bool {
+		for i := len(agreed); i < len(list) && !fullAnswer(r, i, size); i++ {
+			if countAt(answers, i, func(b logsync.RawBlock) bool { return bytes.Equal(b.Block, list[i].Block) }) < q.Amplify() {
+				break
+			}
+			agreed, size = append(agreed, list[i].Block), size+len(list[i].Block)
+		}
+		return fullAnswer(r, len(agreed), size) || answers.dropped(q)
+	})
+	if len(agreed) == 0 {
+		return nil, answers.failure(q, last)
 	}
 	for i, record := range agreed {
 		block, err := chain.Decode(c.conf.Rules, last-uint64(i), record)
@@ -139,54 +159,6 @@ func (c *Syncer) certificateAt(answers map[bft.ID][]logsync.RawBlock, i int, blo
 	return ledger.Certificate{}
 }
 
-// Landmarks returns the blocks up to a height that every store has, in ascending order: a start checks them.
-func (c *Syncer) Landmarks(height uint64) []uint64 {
-	heights := []uint64{1}
-	for _, end := range c.conf.Keys.Ended {
-		heights = append(heights, end.Height)
-	}
-	slices.Sort(heights)
-	return slices.DeleteFunc(slices.Compact(heights), func(h uint64) bool { return h == 0 || h > height })
-}
-
-// SkipTo continues the log of a halted node with a later block and its certificate. Of those in between it gets only the
-// landmarks, and none has its values.
-func (c *Syncer) SkipTo(ctx context.Context, height uint64) error {
-	for _, h := range append(c.Landmarks(height-1), height) {
-		if h < c.store.Height() || h == c.store.Height() && h <= c.store.Certified() {
-			continue
-		}
-		blocks, err := c.Confirmed(ctx, h, h)
-		if err != nil {
-			return err
-		}
-		b := blocks[0]
-		if _, known := c.conf.Keys.Ended.At(h); b.Certificate.IsZero() && h == height && !known {
-			b.Certificate, err = c.conf.Signer.Gather(ctx, h, b.Hash())
-		}
-		if err == nil && h > c.store.Height() {
-			err = c.commitAfterGap(b.Block)
-		}
-		if err == nil && !b.Certificate.IsZero() {
-			err = c.store.PutCertificate(h, b.Certificate.Encode())
-		}
-		if err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-func (c *Syncer) commitAfterGap(b *ledger.Block) error {
-	if err := c.checkFollows(b); err != nil {
-		return err
-	}
-	if err := logstore.SkipValues(c.store, c.store.Height()+1, b.Header.Epoch); err != nil {
-		return err
-	}
-	return c.store.Commit([]store.Block{{Height: b.Header.Epoch, Record: b.Encode(), Taken: logstore.Digests(b), AfterGap: true}}, nil)
-}
-
 // checkFollows checks a block against the one before it, if the store has that.
 func (c *Syncer) checkFollows(b *ledger.Block) error {
 	before := b.Header.Epoch - 1
@@ -200,18 +172,26 @@ func (c *Syncer) checkFollows(b *ledger.Block) error {
 	return err
 }
 
+// eachConfirmed visits the blocks of a range, several at a time and in descending order.
+func (c *Syncer) eachConfirmed(ctx context.Context, first, last uint64, visit func([]logsync.Block) error) error {
+	for first <= last {
+		blocks, err := c.Confirmed(ctx, first, last)
+		if err == nil {
+			err = visit(blocks)
+		}
+		if err != nil {
+			return err
+		}
+		last -= uint64(len(blocks))
+	}
+	return nil
+}
+
 // FillHeaders stores the blocks of a range that the store has skipped, without their values.
 func (c *Syncer) FillHeaders(ctx context.Context, first, last uint64) error {
 	for _, gap := range slices.Backward(c.store.Gaps()) {
-		for first, last := max(first, gap.First), min(last, gap.Last); first <= last; {
-			blocks, err := c.Confirmed(ctx, first, last)
-			if err == nil {
-				err = c.storeHeaders(blocks)
-			}
-			if err != nil {
-				return err
-			}
-			last -= uint64(len(blocks))
+		if err := c.eachConfirmed(ctx, max(first, gap.First), min(last, gap.Last), c.storeHeaders); err != nil {
+			return err
 		}
 	}
 	return nil
@@ -233,65 +213,3 @@ func (c *Syncer) storeHeaders(blocks []logsync.Block) error {
 	defer c.conf.Filled(blocks[len(blocks)-1].Height(), blocks[0].Height())
 	return c.store.Fill(headers, certificates)
 }
-
-// Backfill gets the headers that a transfer has left out, so that they outlive the nodes that first had them. It takes those of the
-// last so many blocks, or all if that is 0, and returns when it has them or ctx ends.
-func (c *Syncer) Backfill(ctx context.Context, retained uint64) error {
-	pauses := pace.Backoff{Min: firstBackfillPause, Max: longestBackfillPause}
-	for ctx.Err() == nil {
-		first, last, began := uint64(1), c.store.FirstBlock()-1, time.Now()
-		if height := c.store.Height(); retained > 0 && height > retained {
-			first = height - retained
-		}
-		if gaps := c.store.Gaps(); len(gaps) == 0 || last < first {
-			return c.fillAnchors(ctx)
-		}
-		err := ErrUnconfirmed
-		if room, _ := c.store.Room(); room == store.RoomAmple {
-			err = c.FillHeaders(ctx, max(first, last-min(last, olderBlocks-1)), last)
-		}
-		switch {
-		case errors.Is(err, ErrFork):
-			return fmt.Errorf("%w: %w", ledger.ErrDiverged, err)
-		case errors.Is(err, ErrDropped): // the peers retain fewer headers than this node
-			if err := c.fillAnchors(ctx); err != nil {
-				return err
-			}
-			_ = pauses.Wait(ctx)
-		case errors.Is(err, ErrUnconfirmed), errors.Is(err, store.ErrCorrupt):
-			_ = pauses.Wait(ctx)
-		case err != nil:
-			return err
-		default: // the peers' budget for this node's requests must leave room for its votes
-			pauses.Reset()
-			_ = pace.Sleep(ctx, max(time.Since(began), backfillRest))
-		}
-	}
-	return nil
-}
-
-// fillAnchors gets the headers that no node prunes, see [logstore.AnchorsIn].
-func (c *Syncer) fillAnchors(ctx context.Context) error {
-	pauses := pace.Backoff{Min: firstBackfillPause, Max: longestBackfillPause}
-	for anchors := logstore.AnchorsIn(1, c.store.FirstBlock()-1); len(anchors) > 0 && ctx.Err() == nil; {
-		if _, err := c.store.Block(anchors[0]); errors.Is(err, store.ErrNotFound) {
-			blocks, err := c.Confirmed(ctx, anchors[0], anchors[0])
-			if errors.Is(err, ErrUnconfirmed) {
-				_ = pauses.Wait(ctx)
-				continue
-			}
-			if err == nil && logstore.HasRoom(c.store) {
-				if err := c.store.Keep(anchors[0], blocks[0].Encode()); err != nil {
-					return err
-				}
-				c.conf.Filled(anchors[0], anchors[0])
-			}
-			_ = pace.Sleep(ctx, backfillRest/10)
-		}
-		anchors = anchors[1:]
-	}
-	return nil
-}
-
-// backfillRest is the least pause between two requests of [Syncer.Backfill]: twice what a peer's budget needs for one.
-const backfillRest = 2 * 10 * olderBlocks * olderCost

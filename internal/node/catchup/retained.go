@@ -1,10 +1,12 @@
 package catchup
 
 import (
+	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"slices"
-	"sync"
+	"sync/atomic"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -13,38 +15,120 @@ import (
 	"abad/bft"
 	"abad/internal/logstore"
 	"abad/internal/logsync"
+	"abad/internal/pace"
 	"abad/ledger"
 	"abad/store"
 )
 
-// FillValues gets the values of a halted node's blocks, from the last one down to first, as far as any peer has them and
-// the node would keep them. It returns the block from which the store has all values then.
-func (c *Syncer) FillValues(ctx context.Context, first uint64, retain logstore.Retention, progress func(height uint64)) (uint64, error) {
-	top, bytes := c.store.Height(), int64(0)
-	if retain.Blocks > 0 {
-		first = max(first, top+1-min(top, retain.Blocks))
+const (
+	// fillingMeta exists from a state transfer until the peers have been asked once for all the values that it has skipped.
+	fillingMeta = "filling"
+	// fillAuthor is the author of the batches that wait in the store for the others of their old block.
+	fillAuthor bft.ID = bft.MaxNodes + 1
+	// linksDue is how long after a start the first round waits for all peers. Any of them may be the only one with old values.
+	linksDue = 2 * time.Second
+)
+
+// Open reads where the fetching of values stands. It must come before the pending batches are restored.
+func (c *Syncer) Open() error {
+	mark, err := logstore.RawMeta(c.store, fillingMeta)
+	c.filling.Store(mark != nil)
+	return cmp.Or(err, c.dropLeftovers())
+}
+
+// Filling reports whether the peers have yet to be asked for some values that a state transfer has skipped.
+func (c *Syncer) Filling() bool { return c.filling.Load() }
+
+// dropLeftovers deletes the batches that were fetched for blocks which have not got them all.
+func (c *Syncer) dropLeftovers() error {
+	for b := range c.store.Pending() {
+		if b.Author == fillAuthor {
+			if err := c.store.DropBatch(b.Digest); err != nil {
+				return err
+			}
+		}
 	}
-	for last := top; last >= first; {
-		progress(last)
-		blocks, err := c.lastBlocks(ctx, max(first, last+1-min(last, logsync.NodeBlocks)), last)
-		if err != nil || len(blocks) == 0 {
-			return last + 1, err
+	return nil
+}
+
+// FillValues gets the values that state transfers have skipped, as far as the node would keep them. It returns when it has them
+// or ctx ends. It asks again and again for those that no peer supplies, because a silent one may have them.
+func (c *Syncer) FillValues(ctx context.Context, retain logstore.Retention) error {
+	soon, cancel := context.WithTimeout(ctx, linksDue)
+	_ = c.head.Wait(soon, func() bool { return c.positions.InTouch() == c.peers.Quorum.All()-1 })
+	cancel()
+	for pauses := (pace.Backoff{Min: firstBackfillPause, Max: longestBackfillPause}); ctx.Err() == nil; _ = pauses.Wait(ctx) {
+		left, err := c.fillRound(ctx, retain)
+		switch {
+		case ctx.Err() != nil:
+		case errors.Is(err, ErrFork):
+			return fmt.Errorf("%w: %w", ledger.ErrDiverged, err)
+		case errors.Is(err, ErrUnconfirmed), errors.Is(err, store.ErrCorrupt), errors.Is(err, store.ErrNotFound): // the last: pruned meanwhile
+			if c.Filling() {
+				pauses.Reset()
+			}
+		case err != nil:
+			return err
+		default:
+			if err := c.endRound(left); err != nil || len(left) == 0 {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// endRound records that the peers have been asked for all values, and have not supplied those of some blocks.
+func (c *Syncer) endRound(left logstore.Ranges) error {
+	if err := c.dropLeftovers(); err != nil || !c.Filling() {
+		return err
+	}
+	for _, gap := range left {
+		c.log.Warn("continuing without the values of some blocks, which are pruned", "first", gap.First, "last", gap.Last)
+	}
+	defer c.filling.Store(false)
+	return c.store.DropMeta(fillingMeta)
+}
+
+// fillRound fills each gap from its last block down, as far as some peer has the values. It returns what is still missing.
+func (c *Syncer) fillRound(ctx context.Context, retain logstore.Retention) (left logstore.Ranges, err error) {
+	for last, bytes := c.store.Height(), int64(0); ; {
+		skipped, err := logstore.Skipped(c.store) // anew each time, since the pruner runs meanwhile
+		top, began := c.store.Height(), time.Now()
+		if retain.Blocks > 0 {
+			skipped = skipped.Without(0, top-min(top, retain.Blocks))
+		}
+		gaps := skipped.Within(1, last)
+		if room, _ := c.store.Room(); err != nil || len(gaps) == 0 || room < store.RoomAmple {
+			return skipped, err
+		}
+		gap := gaps[len(gaps)-1]
+		blocks, err := c.lastBlocks(ctx, max(gap.First, gap.Last+1-min(gap.Last, logsync.NodeBlocks)), gap.Last)
+		if err != nil {
+			return nil, err
 		}
 		whole, size, err := c.fillBlocks(ctx, blocks)
-		if last, bytes = last-uint64(whole), bytes+size; err != nil || whole < len(blocks) {
-			return last + 1, err
+		if err != nil {
+			return nil, err
 		}
-		aged := retain.Age > 0 && time.Since(time.UnixMilli(int64(blocks[len(blocks)-1].Wall()))) > retain.Age
-		if room, _ := c.store.Room(); room < store.RoomAmple || top-last >= retain.Least && (aged || retain.Bytes > 0 && bytes > retain.Bytes) {
-			return last + 1, nil
+		if whole == 0 || whole < len(blocks) {
+			last = gap.First - 1
+			continue
+		}
+		last, bytes = gap.Last-uint64(whole), bytes+size
+		aged := retain.Age > 0 && time.Since(time.UnixMilli(int64(blocks[whole-1].Wall()))) > retain.Age
+		if top-last >= retain.Least && (aged || retain.Bytes > 0 && bytes > retain.Bytes) {
+			return nil, nil
+		}
+		if c.farBehind() { // the newest blocks need the same links
+			_ = pace.Sleep(ctx, time.Since(began))
 		}
 	}
-	return first, nil
 }
 
 // lastBlocks returns the last blocks of a range in descending order, with at most [maxAhead] values unless it is one block.
 func (c *Syncer) lastBlocks(ctx context.Context, first, last uint64) (blocks []*ledger.Block, err error) {
-	if err := c.FillHeaders(ctx, first, last); err != nil && !errors.Is(err, ErrDropped) {
+	if err := c.FillHeaders(ctx, first, last); err != nil && !unavailable(err) {
 		return nil, err
 	}
 	for h, values := last, uint64(0); h >= first && c.store.HasBlock(h) && values < maxAhead; h-- {
@@ -59,6 +143,9 @@ func (c *Syncer) lastBlocks(ctx context.Context, first, last uint64) (blocks []*
 
 // fillBlocks gives stored blocks their values. They are in descending order, and it returns how many of them it has got how many bytes for.
 func (c *Syncer) fillBlocks(ctx context.Context, blocks []*ledger.Block) (whole int, size int64, err error) {
+	if len(blocks) == 0 {
+		return 0, 0, nil
+	}
 	if err := c.storeSmallBatches(ctx, blocks); err != nil {
 		return 0, 0, err
 	}
@@ -79,11 +166,14 @@ func (c *Syncer) fillBlocks(ctx context.Context, blocks []*ledger.Block) (whole 
 			}
 			filled[i].Names, size = append(filled[i].Names, logstore.JoinNames(names)...), size+int64(len(data))
 		}
+		if had, _ := c.store.BlockNames(b.Header.Epoch); len(had) > 0 { // those of a snapshot include the carried ones
+			filled[i].Names = nil
+		}
 	}
 	if err := c.store.Fill(filled, nil); err != nil {
 		return 0, 0, err
 	}
-	return whole, size, logstore.Filled(c.store, filled[whole-1].Height, filled[0].Height)
+	return whole, size, c.conf.FilledValues(filled[whole-1].Height, filled[0].Height)
 }
 
 // storeSmallBatches takes those that come with offers, which saves a request for each.
@@ -104,7 +194,7 @@ func (c *Syncer) storeSmallBatches(ctx context.Context, blocks []*ledger.Block) 
 		for _, data := range offer.Batches {
 			if d := batch.Digest(data); wanted[d] {
 				delete(wanted, d)
-				stored = append(stored, c.store.QueueBatch(d, peer, data))
+				stored = append(stored, c.store.QueueBatch(d, fillAuthor, data))
 			}
 		}
 		if len(wanted) == lacked {
@@ -132,33 +222,35 @@ func (c *Syncer) nextSupplier(height uint64) bft.ID {
 
 // pullMissing gets the remaining batches of blocks in descending order, and returns how many of these have all, up to the first that does not.
 func (c *Syncer) pullMissing(ctx context.Context, blocks []*ledger.Block) (whole int, err error) {
-	var mu sync.Mutex
-	whole = len(blocks)
-	lower := func(to int) int {
-		mu.Lock()
-		defer mu.Unlock()
-		whole = min(whole, to)
-		return whole
-	}
 	work, ctx := errgroup.WithContext(ctx)
 	work.SetLimit(fetchedAtOnce)
+	gone := make([]atomic.Bool, len(blocks))
 	for i, b := range blocks {
+		// Each context is within that of the block before. So a batch that is gone ends the pulls for all older blocks, each of
+		// which would wait for a mute peer.
+		wanted, giveUp := context.WithCancelCause(ctx)
+		defer giveUp(nil)
+		ctx = wanted
 		for _, t := range b.Batches {
 			work.Go(func() error {
-				if has, err := c.store.HasBatch(t.Digest); has || err != nil || i >= lower(len(blocks)) {
+				if has, err := c.store.HasBatch(t.Digest); has || err != nil {
 					return err
 				}
-				data, err := c.pull(ctx, b.Header.Epoch, t.Digest)
-				if errors.Is(err, errGone) {
-					lower(i)
+				data, err := c.pull(wanted, b.Header.Epoch, t.Digest)
+				if errors.Is(err, errGone) || errors.Is(context.Cause(wanted), errGone) {
+					gone[i].Store(true)
+					giveUp(errGone)
 					return nil
 				} else if err != nil {
 					return errors.Join(ErrUnconfirmed, err)
 				}
-				return c.store.PutBatch(t.Digest, c.peers.Self, data)
+				return c.store.PutBatch(t.Digest, fillAuthor, data)
 			})
 		}
 	}
 	err = work.Wait()
+	for whole < len(blocks) && !gone[whole].Load() {
+		whole++
+	}
 	return whole, err
 }

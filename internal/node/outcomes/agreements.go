@@ -1,10 +1,12 @@
 package outcomes
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"sync"
 	"sync/atomic"
 
@@ -46,6 +48,7 @@ type agreer struct {
 	book     *agree.Book
 	lost     error // why the log cannot be read any further
 	captures map[*capture]bool
+	undo     undoLog
 
 	changed pace.Broadcast
 }
@@ -91,14 +94,25 @@ func (s *Service) readBlock(height uint64) (final []outcome.Outcome, err error) 
 	}
 	a.mu.Lock()
 	defer a.mu.Unlock()
+	change := undo{Height: height}
+	if len(found) > 0 {
+		change.Book = a.book.EncodeAt(0)
+	}
 	if err == nil {
 		final, err = s.protocol.apply(block.Header, found)
 	}
 	var records []store.Meta
 	for _, o := range final {
 		records = append(records, store.Meta{Name: outcomeMeta(o.Topic), Data: codec.Marshal(o)})
+		change.Outcomes = append(change.Outcomes, outcomeMeta(o.Topic))
 	}
 	a.height = height
+	if a.undo.forget(s.lastProved()); len(found) > 0 {
+		if bytes.Equal(change.Book, a.book.EncodeAt(0)) {
+			change.Book = nil
+		}
+		a.undo.add(change)
+	}
 	for c := range a.captures {
 		c.note(records)
 	}
@@ -151,13 +165,14 @@ func (a *agreer) save() error {
 	return a.write(nil)
 }
 
-// write stores new outcomes, the book and the height, all or nothing.
+// write stores new outcomes, the book, its undo records and the height, all or nothing.
 func (a *agreer) write(records []store.Meta) error {
 	if a.height == a.book.Height() {
 		records = append(records, store.Meta{Name: agreedMeta, Data: a.book.Encode()})
 	}
-	err := a.store.SetMetas(append(records, a.protocol.progress(a.height)...))
+	err := a.store.SetMetas(slices.Concat(records, a.undo.writes(), a.protocol.progress(a.height)))
 	if err == nil {
+		clear(a.undo.unsaved)
 		a.stored.Store(a.height)
 	}
 	return err

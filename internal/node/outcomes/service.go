@@ -4,7 +4,7 @@
 //	decisions.go   what clients ask about votes; decider.go stores these, on the driver's goroutine
 //	agreements.go  proposals, and the reading of the log
 //	signatures.go  signs records and certificates; records.go submits the records
-//	snapshot.go    what a node that cannot read the whole log gets from its peers
+//	snapshot.go    what a node that cannot read the whole log gets from its peers; undo.go keeps recent states for that
 //	protocol.go    the steps that depend on the protocol version, as they are today
 //	legacy*.go     versions 0 and 1, and the upgrade from them; a cluster that began with version 2 runs none of it but the request handlers
 //
@@ -116,7 +116,7 @@ func (s *Service) Open() error {
 	}
 	height, err := s.protocol.open(data != nil)
 	if err == nil {
-		a.height, a.lost, a.opened = height, nil, true
+		a.height, a.undo, a.lost, a.opened = height, s.readUndoLog(height), nil, true
 		a.stored.Store(height)
 	}
 	return err

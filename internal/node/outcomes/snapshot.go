@@ -30,13 +30,38 @@ func (s *Service) Capture(height uint64) (transfer.Capture, error) {
 	a := s.agreer
 	c := &capture{agreer: a, height: height, later: map[string]bool{}}
 	return c, a.withBook(func(*agree.Book) error {
-		if a.height > height {
-			return transfer.ErrPassed
+		if a.height >= height {
+			if err := c.rewind(); err != nil {
+				return err
+			}
 		}
 		a.captures[c] = true
-		c.note(nil)
 		return nil
 	})
+}
+
+// rewind undoes the blocks that the agreer has read after the height.
+func (c *capture) rewind() (err error) {
+	a := c.agreer
+	if c.height < a.undo.after {
+		return transfer.ErrPassed
+	}
+	book := a.book
+	for _, u := range a.undo.list {
+		if u.Height <= c.height {
+			continue
+		}
+		for _, name := range u.Outcomes {
+			c.later[name] = true
+		}
+		if u.Book != nil && book == a.book {
+			if book, err = agree.Restore(a.config, u.Book); err != nil {
+				return err
+			}
+		}
+	}
+	c.book = book.EncodeAt(c.height)
+	return nil
 }
 
 // note takes in the block that the agreer has just read, before its outcomes are stored.

@@ -9,7 +9,6 @@ import (
 
 	"abad/internal/codec"
 	"abad/internal/logstore"
-	"abad/internal/logsync"
 	"abad/internal/node/catchup"
 	"abad/internal/node/rollback"
 	"abad/internal/repair"
@@ -68,7 +67,7 @@ func (t *Transfer) confirmBlocks(ctx context.Context) error {
 			return err
 		}
 	}
-	gaps, lists := t.store.Gaps(), batchLists{peers: t.conf.CatchUp}
+	gaps, uncompared := t.store.Gaps(), t.store.Height()
 	var next *ledger.Block
 	for height := t.store.Height(); ; height-- {
 		if i := slices.IndexFunc(gaps, func(gap store.Range) bool { return gap.Last == height }); i >= 0 {
@@ -87,10 +86,12 @@ func (t *Transfer) confirmBlocks(ctx context.Context) error {
 		if next, defects = repair.Check(t.store, t.conf.Keys, height, next); next == nil {
 			return fmt.Errorf("%w: %v", errFalseStore, errors.Join(defects...))
 		}
-		if len(defects) > 0 || !t.hasBatches(next) {
-			if err := lists.confirm(ctx, next); err != nil {
+		if height <= uncompared && (len(defects) > 0 || !t.hasBatches(next)) { // a header does not prove a list of batches
+			passed, err := t.conf.CatchUp.CompareLists(ctx, height)
+			if err != nil {
 				return err
 			}
+			uncompared = height - passed
 		}
 		if ctx.Err() != nil {
 			return context.Cause(ctx)
@@ -105,41 +106,30 @@ func (t *Transfer) hasBatches(b *ledger.Block) bool {
 	})
 }
 
-// batchLists compares blocks with those of the peers, in descending order. A header does not prove a list of batches, see
-// [logsync.Block].
-type batchLists struct {
-	peers   *catchup.Syncer
-	theirs  []logsync.Block
-	dropped bool // so they have no earlier headers either
-}
-
-func (l *batchLists) confirm(ctx context.Context, b *ledger.Block) (err error) {
+// inLog reports whether the log of the peers has a block.
+func (t *Transfer) inLog(ctx context.Context, b *ledger.Block) (bool, error) {
 	height := b.Header.Epoch
-	for len(l.theirs) > 0 && l.theirs[0].Height() > height {
-		l.theirs = l.theirs[1:]
+	theirs, err := t.conf.CatchUp.Confirmed(ctx, height, height)
+	if errors.Is(err, catchup.ErrScarce) && !t.store.IsKept(height) { // no peer prunes those
+		hash, err := t.conf.CatchUp.TraceHash(ctx, height, func(at uint64) { t.report("tracing the log back to the backup: at block %d", at) })
+		return hash == b.Hash(), err
 	}
-	if len(l.theirs) == 0 && !l.dropped {
-		l.theirs, err = l.peers.Confirmed(ctx, 1, height)
-		l.dropped = errors.Is(err, catchup.ErrDropped) || errors.Is(err, catchup.ErrScarce)
-	}
-	if l.dropped {
-		return nil
-	}
-	if err == nil && !bytes.Equal(b.Encode(), l.theirs[0].Encode()) {
-		return fmt.Errorf("%w: block %d lists other batches than that of the peers", errFalseStore, height)
-	}
-	return err
+	return err == nil && bytes.Equal(b.Encode(), theirs[0].Encode()), err
 }
 
 func (t *Transfer) confirmBlock(ctx context.Context, height uint64) error {
-	theirs, err := t.conf.CatchUp.Confirmed(ctx, height, height)
+	own, err := logstore.ReadBlock(t.store, height)
+	if err != nil {
+		return fmt.Errorf("%w: %v", errFalseStore, err)
+	}
+	same, err := t.inLog(ctx, own)
 	if errors.Is(err, catchup.ErrDropped) {
 		return fmt.Errorf("%w: the peers no longer have the header of block %d to confirm it", errFalseStore, height)
 	}
 	if err != nil {
 		return err
 	}
-	if own, err := logstore.ReadBlock(t.store, height); err != nil || !bytes.Equal(own.Encode(), theirs[0].Encode()) {
+	if !same {
 		return fmt.Errorf("%w: block %d differs from that of the peers", errFalseStore, height)
 	}
 	if !t.store.IsKept(height) { // the repairer sees to the certificates of the others
@@ -147,7 +137,7 @@ func (t *Transfer) confirmBlock(ctx context.Context, height uint64) error {
 	}
 	c, err := logstore.ReadCertificate(t.store, height)
 	if keys := t.conf.Keys; err == nil {
-		err = keys.Of(height).VerifyAll(keys.Messages(height, theirs[0].Hash()), [][]byte{c.Block, c.Beacon})
+		err = keys.Of(height).VerifyAll(keys.Messages(height, own.Hash()), [][]byte{c.Block, c.Beacon})
 	}
 	if err != nil && !errors.Is(err, store.ErrNotFound) {
 		return fmt.Errorf("%w: the certificate of block %d: %v", errFalseStore, height, err)

@@ -110,10 +110,13 @@ func (p poll) agreed(count int) (digests []byte, from []bft.ID) {
 type search struct {
 	margin   uint64 // how far the log moves while a request is under way
 	patience time.Duration
+	// ahead says that the next attempt asks for a block that the log is about to reach. Every other one asks for the last certified
+	// block, which is always to be had while the log stands still, but not from release 0.4.0.
+	ahead bool
 }
 
 // fetch makes one attempt to get a snapshot of this height or a later one. The error can be [blocked] or [errAgain].
-func (t *Transfer) fetch(ctx context.Context, least uint64) (*snapshot, error) {
+func (t *Transfer) fetch(ctx context.Context, least uint64) (*manifest, error) {
 	enough := t.peers.Quorum.Amplify()
 	ready := func(p poll) bool { height, known := p.reached(enough); return known && height >= least }
 	p := t.poll(ctx, 0, ready)
@@ -131,7 +134,11 @@ func (t *Transfer) fetch(ctx context.Context, least uint64) (*snapshot, error) {
 	}
 	t.search.patience = max(t.search.patience, firstPatience)
 	first := current(p)
-	for target, height, began := first+t.search.margin, first, time.Now(); ctx.Err() == nil; {
+	ahead, target := t.search.ahead, first+t.search.margin
+	if t.search.ahead = !ahead; !ahead {
+		target = max(t.peers.Positions.Credible().Certified, t.conf.Keys.Ended.Last().Height, least)
+	}
+	for height, began := first, time.Now(); ctx.Err() == nil; {
 		p = t.poll(ctx, target, func(p poll) bool { digests, _ := p.agreed(enough); return digests != nil || useless(p) })
 		if digests, from := p.agreed(enough); digests != nil {
 			for id, a := range p.answers {
@@ -139,7 +146,7 @@ func (t *Transfer) fetch(ctx context.Context, least uint64) (*snapshot, error) {
 					t.lied(id, fmt.Sprintf("its state after block %d differs from that of %d other nodes", target, len(from)))
 				}
 			}
-			return t.download(ctx, target, digests, from)
+			return t.receive(ctx, target, digests, from)
 		}
 		before, pending := height, p.count(func(a peers.SnapshotAnswer) bool { return a.Pending })
 		switch height = current(p); {
@@ -154,7 +161,7 @@ func (t *Transfer) fetch(ctx context.Context, least uint64) (*snapshot, error) {
 		case time.Since(began) >= t.search.patience:
 			t.search.patience *= 2
 			fallthrough
-		default:
+		case ahead:
 			t.search.margin = min(max(2*t.search.margin, height-first)+1, maxAhead/2)
 		}
 		break
@@ -191,19 +198,15 @@ func (t *Transfer) whyNot(ctx context.Context, p poll, least uint64) error {
 }
 
 // download gets the chunks with these digests.
-func (t *Transfer) download(ctx context.Context, height uint64, digests []byte, from []bft.ID) (*snapshot, error) {
-	s, err := newSnapshot(t.conf, height)
-	if err != nil {
-		return nil, err
-	}
+func (t *Transfer) download(ctx context.Context, s *snapshot, digests []byte, from []bft.ID) error {
 	chunks := slices.Collect(slices.Chunk(digests, len(bft.Hash{})))
 	work, ctx := errgroup.WithContext(ctx)
 	for first := range min(chunksAtOnce, len(chunks)) {
 		work.Go(func() error {
 			sources := slices.Concat(from[first%len(from):], from[:first%len(from)])
 			for index := first; index < len(chunks); index += chunksAtOnce {
-				t.report("fetching the state after block %d: %d of %d MiB", height, index, len(chunks))
-				data, err := t.chunk(ctx, sources, peers.ChunkRequest{Height: height, Index: uint64(index)}, bft.Hash(chunks[index]))
+				t.report("fetching the state after block %d: %d of %d MiB", s.height, index, len(chunks))
+				data, err := t.chunk(ctx, sources, peers.ChunkRequest{Height: s.height, Index: uint64(index)}, bft.Hash(chunks[index]))
 				if err == nil && !hasRoom(t.store) {
 					err = errNoRoom
 				}
@@ -217,11 +220,7 @@ func (t *Transfer) download(ctx context.Context, height uint64, digests []byte, 
 			return nil
 		})
 	}
-	if err := work.Wait(); err != nil {
-		s.close()
-		return nil, err
-	}
-	return s, nil
+	return work.Wait()
 }
 
 // chunk asks one peer after the other, and moves the one that supplies it to the front.

@@ -12,7 +12,7 @@ import (
 )
 
 // memory is the ledger's [Part]: the blocks from which a start restores it. Each has a record with the digest of the block and the
-// names of its values. The blocks themselves come with their certificates, see [catchup.Syncer.FillHeaders].
+// names of its values. The blocks themselves come with their certificates, see [catchup.Syncer.FetchBase].
 type memory struct{ conf Config }
 
 type memoryAt struct {
@@ -20,11 +20,8 @@ type memoryAt struct {
 	height uint64
 }
 
-// Capture relies on the pruner to ask [Server.Oldest] before it drops names.
+// Capture relies on the pruner to keep the names for the last certified block, and for [Server.Oldest].
 func (m memory) Capture(height uint64) (Capture, error) {
-	if m.conf.Store.Height() > height {
-		return nil, ErrPassed
-	}
 	return memoryAt{m, height}, nil
 }
 
@@ -56,6 +53,9 @@ func (m memory) record(height uint64) ([]byte, error) {
 		return digest[:], nil
 	}
 	names, err := logstore.ReadNames(m.conf.Store, block.Header)
+	if err == nil && uint64(len(names)) < block.Header.Values {
+		err = fmt.Errorf("the ids of block %d: %w", height, logstore.ErrPruned)
+	}
 	return append(digest[:], logstore.JoinNames(names)...), err
 }
 

@@ -1,17 +1,19 @@
 // Package transfer makes a node whole when it cannot replay the log, because its peers have pruned it, or must not believe its
-// store, because that is a backup. It takes a snapshot of the derived state, and then the values that its peers retain.
+// store, because that is a backup. It takes a snapshot of the derived state. Package catchup gets the older blocks later.
 //
 //	part.go     the interface of derived state, and the encoding of a snapshot
 //	memory.go   the ledger's part. Package outcomes has the other one
 //	server.go   makes snapshots for peers
 //	fetch.go    gets one that f+1 peers vouch for
+//	received.go keeps it on disk, with the blocks that a start needs
 //	transfer.go when a node needs one, and how it is installed
 //	backup.go   what is kept of a restored backup
 //
-// No snapshot is made until a peer asks for one. It names a height that the log is about to reach, or where it stands still,
-// and each node captures its state there. The chunks come from anybody, and the list of their digests from f+1 peers.
+// No snapshot is made until a peer asks for one. It names a height, and each node captures its state there. A node can do so
+// from its last certificate on, and all correct nodes can fetch the blocks up to the highest certificate. So they have a height in
+// common even if the log stands still. The chunks come from anybody, and the list of their digests from f+1 peers.
 //
-// It may call head, peers, rollback and catchup.
+// It may call head, peers, rollback, mempool and catchup.
 package transfer
 
 import (
@@ -19,8 +21,8 @@ import (
 	"context"
 	"encoding/binary"
 	"errors"
-	"fmt"
 	"io"
+	"math"
 	"os"
 
 	"abad/bft"
@@ -34,8 +36,8 @@ var ErrPassed = errors.New("the log has passed that height")
 // Part is a piece of derived state: what follows from the blocks, and outlives their values. After the same block it must
 // have the same records, in the same order, at all correct nodes.
 type Part interface {
-	// Capture begins to hold on to the state after a block, which the part may have yet to reach. It does not wait.
-	// The error can be [ErrPassed].
+	// Capture begins to hold on to the state after a block, which is the last certified one or a later one. The part may have
+	// passed it, or have yet to reach it. It does not wait. The error can be [ErrPassed].
 	Capture(height uint64) (Capture, error)
 	// Install stores the state after a block, which the store has. The node is halted, and is opened again afterwards.
 	// After a crash it is called again, for the same block or a later one.
@@ -59,7 +61,7 @@ type Records = func(put Put) error
 // varint), and an empty key ends a part. All of this is cut into chunks.
 const chunkSize = peers.ChunkSize
 
-// snapshot is the state after a block, in a file without a name. So a crash leaves nothing behind.
+// snapshot is the state after a block, in a file.
 type snapshot struct {
 	height uint64
 	file   *os.File
@@ -82,6 +84,7 @@ func (s *snapshot) Write(data []byte) (int, error) {
 	return s.file.Write(data)
 }
 
+// newSnapshot uses a file without a name, so that a crash leaves nothing behind.
 func newSnapshot(conf Config, height uint64) (*snapshot, error) {
 	f, err := os.CreateTemp(conf.Dir, "snapshot-")
 	if err != nil {
@@ -93,25 +96,13 @@ func newSnapshot(conf Config, height uint64) (*snapshot, error) {
 	return &snapshot{height, f, conf.Store}, nil
 }
 
-func (s *snapshot) close() {
-	if s != nil {
-		s.file.Close()
-	}
-}
+func (s *snapshot) close() { s.file.Close() }
 
 // write exports the parts, and returns the digests of the chunks, one after the other.
 func (s *snapshot) write(ctx context.Context, parts []Capture) (digests []byte, err error) {
 	out := bufio.NewWriterSize(s, chunkSize)
-	field := func(data []byte) error {
-		_, _ = out.Write(binary.AppendUvarint(nil, uint64(len(data)))) // the next write repeats an error
-		_, err := out.Write(data)
-		return err
-	}
 	for _, part := range parts {
-		err := part.Export(ctx, func(key string, value []byte) error {
-			return errors.Join(field([]byte(key)), field(value), ctx.Err())
-		})
-		if err := errors.Join(err, field(nil)); err != nil {
+		if err := writeRecords(ctx, out, part.Export); err != nil {
 			return nil, err
 		}
 	}
@@ -138,12 +129,22 @@ func (s *snapshot) chunk(index uint64) ([]byte, error) {
 	return data[:n], nil
 }
 
-// install gives the parts their records. A correct node has written them, so their lengths need no limit.
-func (s *snapshot) install(parts []Part) error {
-	if _, err := s.file.Seek(0, io.SeekStart); err != nil {
+// writeRecords writes the records of one part.
+func writeRecords(ctx context.Context, out *bufio.Writer, export func(context.Context, Put) error) error {
+	field := func(data []byte) error {
+		_, _ = out.Write(binary.AppendUvarint(nil, uint64(len(data)))) // the next write repeats an error
+		_, err := out.Write(data)
 		return err
 	}
-	in := bufio.NewReaderSize(s.file, chunkSize)
+	err := export(ctx, func(key string, value []byte) error {
+		return errors.Join(field([]byte(key)), field(value), ctx.Err())
+	})
+	return errors.Join(err, field(nil))
+}
+
+// records reads one part with each call, from an offset on. A correct node has written them, so their lengths need no limit.
+func (s *snapshot) records(offset int64) Records {
+	in := bufio.NewReaderSize(io.NewSectionReader(s.file, offset, math.MaxInt64-offset), chunkSize)
 	field := func() ([]byte, error) {
 		size, err := binary.ReadUvarint(in)
 		data := make([]byte, size)
@@ -152,7 +153,7 @@ func (s *snapshot) install(parts []Part) error {
 		}
 		return data, err
 	}
-	records := func(put Put) error {
+	return func(put Put) error {
 		for {
 			key, err := field()
 			if err != nil || len(key) == 0 {
@@ -167,10 +168,4 @@ func (s *snapshot) install(parts []Part) error {
 			}
 		}
 	}
-	for _, part := range parts {
-		if err := part.Install(s.height, records); err != nil {
-			return fmt.Errorf("install the snapshot of block %d: %w", s.height, err)
-		}
-	}
-	return nil
 }

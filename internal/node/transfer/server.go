@@ -116,7 +116,7 @@ func (s *Server) lease(peer bft.ID, r peers.SnapshotRequest) *lease {
 		return l
 	}
 	s.end(peer)
-	if r.Height < s.conf.Store.Height() { // or a peer could hold up pruning for ever, with lease after lease
+	if r.Height < max(s.conf.Head.Certified(), s.conf.Keys.Ended.Last().Height) { // or a peer could hold up pruning for ever, with lease after lease
 		return nil
 	}
 	l := &lease{height: r.Height, parts: r.Parts, began: time.Now(), used: time.Now(), cancel: func() {}, done: make(chan struct{}), captures: []Capture{}}
@@ -171,7 +171,8 @@ func (s *Server) Run(ctx context.Context) {
 		s.mu.Lock()
 		for peer, l := range s.leases {
 			over := time.Since(l.used) > idleLease && (time.Since(l.began) > longestHold || !s.conf.Peers.Answers(peer))
-			if look = time.After(time.Second); over || !hasRoom(s.conf.Store) {
+			failed := pace.Closed(l.done) && l.digests == nil // the next request tries again
+			if look = time.After(time.Second); over || failed || !hasRoom(s.conf.Store) {
 				s.end(peer)
 			} else if captures := l.captures; captures != nil {
 				leased, cancel := context.WithCancel(ctx)

@@ -15,10 +15,12 @@ import (
 	"abad/internal/logstore"
 	"abad/internal/node/catchup"
 	"abad/internal/node/head"
+	"abad/internal/node/mempool"
 	"abad/internal/node/peers"
 	"abad/internal/node/rollback"
 	"abad/internal/pace"
 	"abad/internal/retry"
+	"abad/ledger"
 	"abad/store"
 )
 
@@ -69,7 +71,7 @@ func Needed(s *store.Store) error {
 	return ErrUnconfirmed
 }
 
-// Unseen returns the last block whose batches a transfer has left out.
+// Unseen returns the last block whose batches a transfer may have left out.
 func Unseen(s *store.Store) (height uint64, err error) {
 	_, err = logstore.ReadMeta(s, unseenMeta, &height)
 	return height, err
@@ -104,7 +106,7 @@ type Transfer struct {
 	names []string // of the parts, sorted
 
 	search  search
-	fetched *snapshot // by Watch, for Complete
+	fetched *manifest // by Watch, for Complete
 
 	mu         sync.Mutex
 	progress   Progress
@@ -176,11 +178,15 @@ func (t *Transfer) failed(err error) (again bool) {
 // Watch returns [ErrPruned] when the node needs a transfer, and has the snapshot for it. Until then the node goes on, because
 // some peer may yet supply the blocks.
 func (t *Transfer) Watch(ctx context.Context) error {
+	t.discard()
 	for pause, last := lookPause, t.store.Height(); pace.Sleep(ctx, pause) == nil; last = t.store.Height() {
 		var err error
 		if pause = lookPause; t.behind(last) && t.cutOff(ctx) {
 			if t.fetched, err = t.fetch(ctx, t.store.Height()+1); err == nil {
 				return ErrPruned
+			}
+			if errors.Is(err, catchup.ErrFork) {
+				return fmt.Errorf("%w: %w", ledger.ErrDiverged, err)
 			}
 			if errors.Is(err, errAgain) {
 				pause = t.peers.Trips(1)
@@ -212,15 +218,14 @@ func (t *Transfer) cutOff(ctx context.Context) bool {
 // Complete makes the store of a halted node whole. It keeps trying until ctx ends or the store fails. Afterwards the node must be
 // opened again, and [Needed] says whether the store has turned out to be false.
 func (t *Transfer) Complete(ctx context.Context) (err error) {
-	defer func() { t.fetched.close() }()
 	for pauses := (pace.Backoff{Min: 10 * time.Millisecond, Max: retry.Hold}); pauses.Wait(ctx) == nil; {
 		if err = t.attempt(ctx); !t.failed(err) {
 			break
 		}
-		t.fetched.close()
 		t.fetched = nil
 	}
 	if errors.Is(err, errFalseStore) || errors.Is(err, catchup.ErrFork) {
+		t.discard()
 		return mark{Refused: err.Error()}.write(t.store)
 	}
 	return cmp.Or(context.Cause(ctx), err)
@@ -237,12 +242,15 @@ func (t *Transfer) attempt(ctx context.Context) (err error) {
 			return err
 		}
 	}
+	if m.Begun {
+		t.fetched = t.interrupted()
+	}
 	if t.fetched == nil && t.store.Height() > 0 {
 		if t.fetched, err = t.fetch(ctx, t.store.Height()); err != nil {
 			return err
 		}
 	}
-	if !marked && t.fetched.height <= t.store.Height() { // it has caught up meanwhile
+	if !marked && t.fetched.Height <= t.store.Height() { // it has caught up meanwhile
 		return nil
 	}
 	if marked && !m.Begun {
@@ -251,45 +259,37 @@ func (t *Transfer) attempt(ctx context.Context) (err error) {
 		}
 	}
 	if t.fetched != nil { // otherwise the log is empty, and so is the state
-		m.Begun = true
-		if err := cmp.Or(m.write(t.store), t.install(ctx, m.From)); err != nil {
+		if err := t.install(m); err != nil {
 			return err
 		}
 	}
 	t.conf.Log.Info("state transfer is complete", "height", t.store.Height())
-	return t.store.DropMeta(markMeta)
+	if err := t.store.DropMeta(markMeta); err != nil {
+		return err
+	}
+	t.discard()
+	return t.store.Trim(t.store.Height()) // only now, because a repeated settle needs the journal
 }
 
-// install adds the snapshot to a store that had the blocks up to from. Each step can be repeated.
-func (t *Transfer) install(ctx context.Context, from uint64) error {
-	height := t.fetched.height
-	t.report("fetching the blocks up to %d", height)
-	if err := t.conf.CatchUp.SkipTo(ctx, height); err != nil {
+// install adds the snapshot to the store. Each step can be repeated, and none needs a peer.
+func (t *Transfer) install(m mark) error {
+	height := t.fetched.Height
+	t.report("installing the state after block %d", height)
+	m.Begun = true
+	records := []store.Meta{{Name: markMeta, Data: codec.Marshal(m)}, {Name: receivedMeta, Data: codec.Marshal(t.fetched)}}
+	if height > m.From {
+		records = append(records, store.Meta{Name: unseenMeta, Data: codec.Marshal(height)})
+	}
+	if err := t.store.SetMetas(records); err != nil {
 		return err
 	}
-	if err := t.conf.CatchUp.FillHeaders(ctx, t.conf.RestoreFrom(height), height); err != nil {
+	if err := mempool.SetAside(t.store, m.From); err != nil {
 		return err
 	}
-	first, err := t.conf.CatchUp.FillValues(ctx, from+1, t.conf.Retain, func(height uint64) {
-		t.report("fetching the values that its peers retain, newest first: at block %d", height)
-	})
-	if err != nil {
-		return err
+	if err := t.unpack(t.fetched); err != nil {
+		return fmt.Errorf("install the snapshot of block %d: %w", height, err)
 	}
-	if first > from+1 {
-		t.conf.Log.Warn("continuing without the values of some blocks, which are pruned", "first", from+1, "last", first-1)
-		if err := t.store.SetMeta(unseenMeta, codec.Marshal(first-1)); err != nil {
-			return err
-		}
-	}
-	var parts []Part
-	for _, name := range t.names {
-		parts = append(parts, t.parts[name])
-	}
-	if err := t.fetched.install(parts); err != nil {
-		return err
-	}
-	return t.settle(from)
+	return t.settle(m.From)
 }
 
 // settle deals with what the node had under way when its log ended with block from.
@@ -319,11 +319,9 @@ func (t *Transfer) settle(from uint64) error {
 		}
 	}
 	if from+1 < t.conf.RestoreFrom(t.store.Height()) { // an earlier block may have any of them, and peers would not vouch for it again
-		if err := dropPending(t.store); err != nil {
-			return err
-		}
+		return dropPending(t.store)
 	}
-	return t.store.Trim(t.store.Height())
+	return nil
 }
 
 func dropPending(s *store.Store) error {

@@ -1,0 +1,116 @@
+package mempool
+
+import (
+	"context"
+	"errors"
+	"math"
+	"time"
+
+	"abad/batch"
+	"abad/bft"
+	"abad/internal/codec"
+	"abad/internal/logstore"
+	"abad/store"
+)
+
+// A state transfer drops pending batches, because the blocks that it skips may have them. But clients may have a 202 for the values
+// in the node's own. So these are set aside first, and go into new batches afterwards.
+
+// asidePrefix and a digest name the meta record of an [asideBatch].
+const asidePrefix = "aside/"
+
+type asideBatch struct {
+	After uint64 `cbor:"0,keyasint,omitempty"` // no block up to this one has it
+	Data  []byte `cbor:"1,keyasint"`
+}
+
+// SetAside copies the own pending batches of a halted node, before it skips the blocks after a height.
+func SetAside(s *store.Store, height uint64) error {
+	for b := range s.Pending() {
+		if b.Author != ownBatches {
+			continue
+		}
+		data, err := logstore.ReadBatch(s, b.Digest)
+		if errors.Is(err, store.ErrCorrupt) { // perhaps no peer has a copy
+			continue
+		} else if err != nil {
+			return err
+		}
+		if err := s.SetMeta(asidePrefix+b.Digest.String(), codec.Marshal(asideBatch{height, data})); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// Resubmit proposes the values that were set aside. Those with a birth go at once: they could expire, and the log never takes them
+// twice. The others go unless a block has their batch. For that, skipped visits the batches of the blocks after a height whose headers
+// only peers have.
+func (p *Pool) Resubmit(ctx context.Context, skipped func(ctx context.Context, after uint64, visit func(bft.Hash)) error) error {
+	s := p.conf.Store
+	aside, after, err := readAside(s)
+	if err != nil || len(aside) == 0 {
+		return err
+	}
+	unlogged := map[bft.Hash]bool{}
+	for digest, data := range aside {
+		if s.IsPending(digest) { // the transfer has kept it
+			continue
+		}
+		left, err := p.resubmit(data, p.ids.hasBirth)
+		if err != nil {
+			return err
+		}
+		if left > 0 {
+			unlogged[digest] = true
+		}
+	}
+	if len(unlogged) > 0 {
+		if err := skipped(ctx, after, func(digest bft.Hash) { delete(unlogged, digest) }); err != nil {
+			return err
+		}
+	}
+	for digest, data := range aside {
+		logged, err := s.InBlock(digest)
+		if err == nil && unlogged[digest] && !logged {
+			_, err = p.resubmit(data, func(id batch.ValueID) bool { return !p.ids.hasBirth(id) })
+		}
+		if err != nil {
+			return err
+		}
+		if err := s.DropMeta(asidePrefix + digest.String()); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// readAside returns the batches that were set aside, and a height up to which no block has any of them.
+func readAside(s *store.Store) (aside map[bft.Hash][]byte, after uint64, err error) {
+	aside, after = map[bft.Hash][]byte{}, math.MaxUint64
+	err = s.Metas(asidePrefix, func(_ string, record []byte) error {
+		var b asideBatch
+		if err := codec.Unmarshal(record, &b); err != nil {
+			return err
+		}
+		aside[batch.Digest(b.Data)], after = b.Data, min(after, b.After)
+		_, err := batch.Check(b.Data)
+		return err
+	})
+	return aside, after, err
+}
+
+// resubmit puts some values of a batch into a new one, which is durable when it returns. It counts the other values.
+func (p *Pool) resubmit(data []byte, wanted func(batch.ValueID) bool) (left int, err error) {
+	again := p.newRetry()
+	for _, v := range batch.Values(data) {
+		if wanted(v.ID) {
+			again.result.promise(len(again.submitted))
+			again.add(v, time.Now())
+		}
+	}
+	if err = p.storeRetry(again); err == nil && len(again.submitted) > 0 {
+		p.batcher.requeue(again)
+	}
+	return batch.Count(data) - len(again.submitted), err
+}

@@ -1,0 +1,118 @@
+package node
+
+import (
+	"context"
+	"slices"
+	"sync"
+
+	"abad/internal/codec"
+	"abad/internal/logstore"
+	"abad/internal/node/head"
+	"abad/internal/node/peers"
+	"abad/internal/node/signer"
+	"abad/internal/pace"
+	"abad/store"
+)
+
+const (
+	// replicatedMeta has the height of [replicated], for a node that starts alone.
+	replicatedMeta = "replicated"
+	// replicatedStep is after how many blocks it is stored again. A crash loses less than the least retention.
+	replicatedStep = 256
+)
+
+// replicated is the last block that n-f members have claimed to have. f+1 of them are correct, and can supply a snapshot to a node
+// that lacks it. So no later block is ever pruned: nodes that vote ahead can decide blocks that only one correct node has.
+type replicated struct {
+	peers peers.Peers
+	head  *head.Head
+	store *store.Store
+
+	mu     sync.Mutex
+	known  uint64
+	stored uint64 // only run uses it
+}
+
+func newReplicated(p peers.Peers, h *head.Head, s *store.Store) (*replicated, error) {
+	r := &replicated{peers: p, head: h, store: s}
+	_, err := logstore.ReadMeta(s, replicatedMeta, &r.stored)
+	r.known = r.stored
+	return r, err
+}
+
+func (r *replicated) height() uint64 {
+	own := r.head.Certified()
+	claims := []uint64{own}
+	for id := range r.peers.Others() {
+		claims = append(claims, min(own, r.peers.Positions.Of(id).Certified))
+	}
+	slices.Sort(claims)
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.known = max(r.known, claims[len(claims)-r.peers.Quorum.Wait()])
+	return r.known
+}
+
+// run stores the height now and then, and when ctx ends. It does so without a retention too, which a full disk may call for later.
+func (r *replicated) run(ctx context.Context) {
+	for ended := false; !ended; {
+		ended = pace.Sleep(ctx, signer.PrunePause) != nil
+		height := r.height()
+		due := height >= r.stored+replicatedStep || ended && height > r.stored
+		if due && logstore.HasRoom(r.store) && r.store.SetMeta(replicatedMeta, codec.Marshal(height)) == nil {
+			r.stored = height
+		}
+	}
+}
+
+// newPruner makes the pruner of a node. It waits for peers that are behind, unless the operator has turned that off.
+func (n *Node) newPruner() (*logstore.Pruner, error) {
+	c := n.config
+	conf := logstore.PrunerConfig{
+		Store: n.store, Retain: c.Retain, Ended: c.Ended, Log: c.Log, Now: c.hooks.now,
+		Unneeded: n.lastUnneeded, Freed: func(bytes int64) { n.Mempool.Refund(bytes) },
+		RestoreFrom: func(height uint64) uint64 {
+			return n.driver.replica.Log().RestoreFrom(min(height, n.head.Certified(), n.transfer.Oldest()))
+		},
+	}
+	if !c.PruneAnyway {
+		conf.Fetched = n.lastFetched
+	}
+	if len(c.Ended) > 0 {
+		conf.Old = c.Ended[0].Height
+	}
+	return logstore.NewPruner(conf)
+}
+
+// lastUnneeded is the last block whose values nobody needs: neither the agreements, the topics and the unsealer of this node, nor a
+// peer that continues from a snapshot or cannot get one.
+func (n *Node) lastUnneeded() uint64 {
+	// Asking for more than retention can give up would store the book of agreements, which a full disk may not take.
+	height := n.Height()
+	last := min(n.replicated.height(), n.unsealer.Height(), height-min(height, n.config.Retain.Least))
+	if n.canWaitForPeers() {
+		last = min(last, n.transfer.Oldest())
+	}
+	return n.Outcomes.Prunable(n.topics.Prunable(last))
+}
+
+// lastFetched is [logstore.PrunerConfig].Fetched. A peer that has not reported yet may be anywhere. If the disk runs low, the
+// f peers that are furthest behind do not count.
+func (n *Node) lastFetched(pruned uint64) uint64 {
+	heights := []uint64{n.Height()}
+	for id := range n.peers.Others() {
+		if at := n.peers.Positions.Of(id).Certified; at >= pruned || !n.peers.Positions.Reported(id) {
+			heights = append(heights, at)
+		}
+	}
+	if slices.Sort(heights); n.canWaitForPeers() {
+		return heights[0]
+	}
+	return heights[max(len(heights)-n.quorum.Wait(), 0)]
+}
+
+// canWaitForPeers reports whether the disk has room for values that only a peer needs.
+func (n *Node) canWaitForPeers() bool {
+	room, _ := n.store.Room()
+	return room == store.RoomAmple
+}
