@@ -44,6 +44,8 @@ type Status struct {
 	Gaps []Range `json:"gaps,omitempty"`
 	// HeaderGaps has those of them whose headers are not here either.
 	HeaderGaps []Range `json:"header_gaps,omitempty"`
+	// Unopened has the blocks among which sealed values are pending, because no peer that responds has their openings.
+	Unopened []Range `json:"unopened,omitempty"`
 
 	Started time.Time `json:"started"`
 	Skew    float64   `json:"skew_s,omitempty"` // seconds by which the node's clock is ahead of the others; only if this is a minute or more

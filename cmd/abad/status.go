@@ -187,6 +187,9 @@ func printStatus(out io.Writer, s api.Status) error {
 	if i := s.Integrity; i != nil && i.Repaired > 0 {
 		fmt.Fprintf(w, "repaired\t%d records or files: check the disk\n", i.Repaired)
 	}
+	if list := s.Unopened; len(list) > 0 {
+		fmt.Fprintf(w, "unopened\tno peer that responds has the openings of some sealed values in blocks %d to %d\n", list[0].First, list[len(list)-1].Last)
+	}
 	if t := s.Topics; t != nil && t.Trouble != "" {
 		fmt.Fprintf(w, "topics\tunavailable: %s\n", text.Printable(t.Trouble))
 	}

@@ -172,7 +172,7 @@ func (f *Follower) commitValues(blocks []store.Block, certificates []store.Certi
 		return err
 	}
 	first, last := blocks[0].Height, blocks[len(blocks)-1].Height
-	if err := f.late.Add(first, last); err != nil {
+	if err := f.unsealer.Filled(first, last); err != nil {
 		return err
 	}
 	f.filler.filled.Add(uint64(len(blocks)))

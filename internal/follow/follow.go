@@ -83,7 +83,6 @@ type Follower struct {
 	copier   *logsync.Copier
 	filler   *filler
 	unsealer *unseal.Unsealer
-	late     *unseal.Late
 	topics   *topics.Service
 	repairer *repair.Repairer
 	beacons  *beacons.Keeper
@@ -146,9 +145,6 @@ func New(conf Config) (*Follower, error) {
 		f.unsealer, err = unseal.New(f.unsealing())
 	}
 	if err == nil {
-		f.late, err = unseal.NewLate(f.unsealing())
-	}
-	if err == nil {
 		f.filler = newFiller(f)
 		f.pruner, err = f.newPruner()
 	}
@@ -174,7 +170,6 @@ func (f *Follower) Run(ctx context.Context) error {
 	parts.Go(func() error { return f.Retry(ctx, f.mirror) })
 	parts.Go(func() error { return f.Retry(ctx, f.unsealer.Run) })
 	parts.Go(func() error { return f.Retry(ctx, f.fill) })
-	parts.Go(func() error { return f.Retry(ctx, f.late.Run) })
 	parts.Go(func() error { return f.keepPruning(ctx) })
 	parts.Go(func() error { f.repairer.Run(ctx); return nil })
 	parts.Go(func() error { f.beacons.Run(ctx); return nil })

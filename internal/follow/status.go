@@ -36,6 +36,7 @@ func (f *Follower) Status(context.Context) (s health.Status, err error) {
 	s.SetNames(f.conf.Names)
 	s.Height, s.Certified = f.Height(), f.certified()
 	f.Describe(&s.Status)
+	s.Unopened = f.unsealer.Unopened()
 	over := false
 	if s.Hash, err = logstore.HashAt(f.store, s.Height); err == nil {
 		over, err = f.eraOver()
@@ -95,7 +96,7 @@ func (f *Follower) HasCaughtUp() bool {
 }
 
 // Unsealed returns the last block up to which the follower has the openings of all sealed values.
-func (f *Follower) Unsealed() uint64 { return f.unsealer.Height() }
+func (f *Follower) Unsealed() uint64 { return f.unsealer.Complete() }
 
 // Usage returns what the copy takes on the disk.
 func (f *Follower) Usage() (store.Usage, error) { return f.store.Usage() }

@@ -21,6 +21,8 @@ const (
 	distrustFor = 10 * time.Second
 	// longRun is after how long the operator hears that a run is stuck.
 	longRun = 30 * time.Second
+	// lastPeersWait is how long a run that can be tried again later waits for the last f peers.
+	lastPeersWait = 10 * time.Second
 	// Patience is how long a peer waits for its first answer. Usually it has the block within moments.
 	Patience = retry.Hold
 )
@@ -37,7 +39,7 @@ var errRequest = fmt.Errorf("a request is for 1 to %d openings", MaxRun)
 // MaxAnswer is the size of [MaxRun] answers, in bytes.
 const MaxAnswer = MaxRun*56 + 8
 
-// gather returns the openings of a run, unless ctx ends first.
+// gather returns the openings of a run, unless ctx ends first. Some are unknown if it gives up, see [gathering.givesUp].
 func (u *Unsealer) gather(ctx context.Context, run []due) []logstore.Opening {
 	if len(run) == 0 {
 		return nil
@@ -104,8 +106,9 @@ type gathering struct {
 	links retry.Links
 	hedge time.Duration // how long a peer has until the next one is asked too
 
-	turn  sync.Mutex // guards the tally, best, took and distrust
+	turn  sync.Mutex // guards these, best, took and distrust
 	tally *tally
+	heard bft.IDSet // the peers that have answered
 }
 
 // unknownLinks is how long an answer takes, where nothing else is known.
@@ -164,7 +167,25 @@ func (g *gathering) hear(place int, asked []int, answers []Answer, took time.Dur
 		}
 		g.done()
 	}
-	return len(g.tally.lacks(peer)) < before
+	helped := len(g.tally.lacks(peer)) < before
+	if g.heard.Add(peer); !helped && g.givesUp() {
+		g.done()
+	}
+	return helped
+}
+
+// givesUp reports whether a run is left for later, because only peers that may never answer can help. The caller holds turn.
+func (g *gathering) givesUp() bool {
+	if time.Since(g.began) < lastPeersWait {
+		return false
+	}
+	if g.conf.Key == nil { // no member relies on a follower's copy
+		return true
+	}
+	// Before a gap, the peers may have skipped the blocks too, and so never sign. For later ones they will.
+	old := g.tally.former || g.background || g.run[len(g.run)-1].height < g.conf.Reader.First()
+	members, _ := bft.NewQuorum(g.conf.Key.Group().Nodes()) // a key has a valid number of them
+	return old && g.heard.Len()+1 >= members.Wait()
 }
 
 // Answer is a member's answer to a peer. It waits a little if it has nothing for the first name.
@@ -182,11 +203,15 @@ func (u *Unsealer) Answer(ctx context.Context, names []logstore.OpeningName) ([]
 	return answers, err
 }
 
+func (u *Unsealer) ownShares() map[logstore.OpeningName][]byte {
+	u.mu.Lock()
+	defer u.mu.Unlock()
+	return u.shares
+}
+
 // lookUp returns answers up to the first name for which there is none.
 func (u *Unsealer) lookUp(names []logstore.OpeningName) (answers []Answer, err error) {
-	u.mu.Lock()
-	shares := u.shares
-	u.mu.Unlock()
+	shares, lateShares := u.ownShares(), u.late.u.ownShares()
 	for _, name := range names {
 		o, err := u.conf.Reader.Opening(name)
 		switch {
@@ -196,6 +221,8 @@ func (u *Unsealer) lookUp(names []logstore.OpeningName) (answers []Answer, err e
 			answers = append(answers, Answer{Opening: o.Signature})
 		case shares[name] != nil:
 			answers = append(answers, Answer{Share: shares[name]})
+		case lateShares[name] != nil:
+			answers = append(answers, Answer{Share: lateShares[name]})
 		case !u.isPresent(name):
 			answers = append(answers, Answer{Lost: true})
 		default:

@@ -2,102 +2,176 @@ package unseal
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"sync"
-	"time"
 
-	"abad/bft"
+	"abad/api"
 	"abad/internal/codec"
 	"abad/internal/logstore"
 	"abad/internal/pace"
 	"abad/store"
 )
 
-// lateMeta has a range around the blocks that were filled in, and may lack openings.
+// lateMeta has a range around the blocks that the unsealer has passed, and that may lack openings.
 const lateMeta = "unsealing-late"
 
-// Late gets the openings for blocks whose values are filled in after the [Unsealer] has passed them. So new values do not
-// wait for old ones. It is safe for concurrent use. Only one call of Run may be under way.
-type Late struct {
-	u     *Unsealer
-	added pace.Broadcast
+// late gets the openings for blocks that the [Unsealer] has passed: their values were filled in afterwards, or the peers that
+// answer did not have the openings. So new values do not wait for old ones.
+type late struct {
+	u       *Unsealer      // has its own run, and is used only for that
+	changed pace.Broadcast // of the ranges
 
-	mu     sync.Mutex
-	stored store.Range     // what lateMeta has
-	left   logstore.Ranges // not begun yet
+	mu      sync.Mutex
+	stored  store.Range     // what lateMeta has
+	untried logstore.Ranges // the peers have yet to be asked
+	awaited logstore.Ranges // they were asked in vain
 }
 
-// NewLate continues where the store says.
-func NewLate(conf Config) (*Late, error) {
-	l := &Late{u: &Unsealer{conf: conf, distrust: map[bft.ID]time.Time{}}}
+func newLate(conf Config) (*late, error) {
+	l := &late{u: newUnsealer(conf)}
+	l.u.background = true
 	_, err := logstore.ReadMeta(conf.Store, lateMeta, &l.stored)
+	l.untried = l.untried.With(l.stored.First, l.stored.Last)
 	return l, err
 }
 
-// Add is [logstore.Filled] for blocks that may have sealed values.
-func (l *Late) Add(first, last uint64) error {
+// Filled is [logstore.Filled] for blocks that may have sealed values. Run gets their openings, also after a restart.
+func (u *Unsealer) Filled(first, last uint64) error {
+	l := u.late
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	all := logstore.Ranges{}.With(l.stored.First, l.stored.Last).With(first, last)
-	if err := l.store(store.Range{First: all[0].First, Last: all.Last()}); err != nil {
+	l.untried = l.untried.With(first, last)
+	if err := l.save(); err != nil {
 		return err
 	}
-	if l.left = l.left.With(first, last); len(l.left) > logstore.MaxGaps {
-		l.left = logstore.Ranges{l.stored}
-	}
-	defer l.added.Signal()
-	return logstore.Filled(l.u.conf.Store, first, last)
+	return logstore.Filled(u.conf.Store, first, last)
 }
 
-func (l *Late) store(r store.Range) error {
-	if r == l.stored {
+// AwaitFilled waits until the blocks that were filled in have their openings, or all peers but f were asked for them in vain.
+func (u *Unsealer) AwaitFilled(ctx context.Context) error {
+	l := u.late
+	return l.changed.Wait(ctx, func() bool {
+		l.mu.Lock()
+		defer l.mu.Unlock()
+		return len(l.untried) == 0
+	})
+}
+
+// Unopened returns the blocks with sealed values whose openings the peers were asked for in vain.
+func (u *Unsealer) Unopened() (list []api.Range) {
+	u.late.mu.Lock()
+	defer u.late.mu.Unlock()
+	for _, r := range u.late.awaited {
+		list = append(list, api.Range(r))
+	}
+	return list
+}
+
+// Complete returns the last block up to which all values that are here have their openings.
+func (u *Unsealer) Complete() uint64 {
+	height := u.Height()
+	u.late.mu.Lock()
+	defer u.late.mu.Unlock()
+	if first := u.late.stored.First; first > 0 {
+		return min(height, first-1)
+	}
+	return height
+}
+
+// postpone takes over blocks whose openings the peers were asked for in vain.
+func (l *late) postpone(blocks logstore.Ranges) error {
+	if len(blocks) == 0 {
 		return nil
 	}
-	l.stored = r
-	return l.u.conf.Store.SetMeta(lateMeta, codec.Marshal(r))
+	l.u.conf.Log.Warn("going on without the openings of some sealed values: a peer that does not respond may have them", "block", blocks[0].First)
+	return l.finish(nil, blocks)
 }
 
-// take returns the next blocks to look at, after all earlier ones are done. There are none if First is 0.
-func (l *Late) take() (next store.Range, err error) {
+// finish records that of some blocks, only the unopened ones still lack openings.
+func (l *late) finish(blocks, unopened logstore.Ranges) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if l.left = l.left.Minus(l.u.conf.Reader.Lacking()); len(l.left) == 0 {
-		return next, l.store(next)
-	}
-	next = l.left[0]
-	next.Last = min(next.Last, next.First+markStep-1)
-	err = l.store(store.Range{First: next.First, Last: l.left.Last()})
-	l.left = l.left.Without(next.First, next.Last)
-	return next, err
+	l.untried, l.awaited = l.untried.Minus(blocks), union(l.awaited.Minus(blocks), unopened)
+	return l.save()
 }
 
-// Run gets openings until ctx ends. An error is about the store.
-func (l *Late) Run(ctx context.Context) error {
-	l.mu.Lock()
-	l.left = logstore.Ranges{}.With(l.stored.First, l.stored.Last)
-	l.mu.Unlock()
-	for ctx.Err() == nil {
-		added := l.added.Next()
-		next, err := l.take()
-		if err == nil && next.First > 0 {
-			err = l.open(ctx, next)
-		} else if err == nil {
-			select {
-			case <-added:
-			case <-ctx.Done():
-			}
-		}
-		if err != nil {
-			return err
-		}
+// save must follow each change of the ranges. The caller holds mu.
+func (l *late) save() error {
+	defer l.changed.Signal()
+	l.untried, l.awaited = bounded(l.untried), bounded(l.awaited)
+	all := around(union(l.untried, l.awaited))
+	if all == l.stored {
+		return nil
 	}
+	if err := l.u.conf.Store.SetMeta(lateMeta, codec.Marshal(all)); err != nil {
+		return err
+	}
+	l.stored = all
 	return nil
 }
 
-// open stores the openings of some blocks, unless ctx ends first.
-func (l *Late) open(ctx context.Context, blocks store.Range) error {
+func union(set, more logstore.Ranges) logstore.Ranges {
+	for _, r := range more {
+		set = set.With(r.First, r.Last)
+	}
+	return set
+}
+
+// around returns the shortest range that covers a set.
+func around(set logstore.Ranges) store.Range {
+	if len(set) == 0 {
+		return store.Range{}
+	}
+	return store.Range{First: set[0].First, Last: set.Last()}
+}
+
+// bounded merges the ranges of a set that has too many.
+func bounded(set logstore.Ranges) logstore.Ranges {
+	if len(set) > logstore.MaxGaps {
+		return logstore.Ranges{around(set)}
+	}
+	return set
+}
+
+// next returns the blocks to look at after some others; there are none if First is 0. Awaited ones come last, and take turns.
+func (l *late) next(after store.Range) (blocks store.Range, err error) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	lacking := l.u.conf.Reader.Lacking()
+	l.untried, l.awaited = l.untried.Minus(lacking), l.awaited.Minus(lacking)
+	if order := slices.Concat(l.untried, l.awaited.Without(0, after.Last), l.awaited); len(order) > 0 {
+		blocks = store.Range{First: order[0].First, Last: min(order[0].Last, order[0].First+markStep-1)}
+	}
+	return blocks, l.save()
+}
+
+func (l *late) hasWork() bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.stored.First > 0
+}
+
+// run gets openings until ctx ends. An error is about the store.
+func (l *late) run(ctx context.Context) (err error) {
+	var blocks store.Range
+	for err == nil && ctx.Err() == nil && l.changed.Wait(ctx, l.hasWork) == nil {
+		if blocks, err = l.next(blocks); err == nil && blocks.First > 0 {
+			err = l.open(ctx, blocks)
+		}
+		if errors.Is(err, store.ErrCorrupt) && blocks.First > 0 { // new values do not wait for the repair
+			err = l.finish(logstore.Ranges{blocks}, logstore.Ranges{blocks})
+			_ = pace.Sleep(ctx, Patience)
+		}
+	}
+	return err
+}
+
+// open stores those openings of some blocks that can be had now, unless ctx ends first.
+func (l *late) open(ctx context.Context, blocks store.Range) error {
 	var queue []due
+	var unopened logstore.Ranges
 	for h := blocks.First; h <= blocks.Last || len(queue) > 0; {
 		for ; h <= blocks.Last && len(queue) < MaxRun; h++ {
 			found, err := l.u.find(h)
@@ -107,19 +181,21 @@ func (l *Late) open(ctx context.Context, blocks store.Range) error {
 			queue = append(queue, found...)
 		}
 		run := firstRun(queue)
-		openings := l.u.gather(ctx, run)
-		if len(run) == 0 || pace.Sleep(ctx, runPause) != nil {
+		if len(run) == 0 {
+			break
+		}
+		records, missing := sortOut(run, l.u.gather(ctx, run))
+		if pace.Sleep(ctx, runPause) != nil {
 			return nil
 		}
-		var records []store.Meta
-		for i, o := range openings {
-			records = append(records, o.Record(run[i].name))
+		if len(records) > 0 {
+			if err := l.u.conf.Store.SetMetas(records); err != nil {
+				return err
+			}
+			l.u.opened.Add(uint64(len(records)))
+			l.u.conf.Passed(ctx, 0, len(records))
 		}
-		if err := l.u.conf.Store.SetMetas(records); err != nil {
-			return err
-		}
-		l.u.conf.Passed(ctx, 0, len(run))
-		queue = slices.Delete(queue, 0, len(run))
+		queue, unopened = queue[len(run):], union(unopened, missing)
 	}
-	return nil
+	return l.finish(logstore.Ranges{blocks}, unopened)
 }

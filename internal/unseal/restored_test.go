@@ -189,7 +189,7 @@ func restoreUnsealer(t *testing.T, s *stock, seed uint64, reached map[string]boo
 		storedB, answersB := openings(restored)
 		diff := statetest.Diff([]any{ran, storedA, answersA}, []any{restored, storedB, answersB},
 			"unseal.Config.Store", "unseal.Config.Reader", // each has its own
-			"unseal.Unsealer.opened", "unseal.Unsealer.changed", "unseal.Unsealer.restart", // of this process
+			"unseal.Unsealer.opened", "unseal.Unsealer.changed", "unseal.Unsealer.restart", "unseal.late.changed", // of this process
 			"unseal.Unsealer.best", "unseal.Unsealer.took", "unseal.Unsealer.distrust", // only whom it asks first, and how soon the next
 			"unseal.Unsealer.shares", // of the last run; the answers show them
 			"unseal.Unsealer.marked", // steps are counted from where it began; see below

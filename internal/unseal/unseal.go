@@ -8,7 +8,8 @@
 // Nobody signs on request. So a share exists only for a value that a durable block has taken, whatever peers say.
 //
 // The member whose run ends first can always finish it: every other correct one has a share or the opening for each of
-// its values, or will have.
+// its values, or will have. But an old opening may be only at a peer that never answers. The unsealer goes on
+// without it, and keeps asking in the background (late.go).
 package unseal
 
 import (
@@ -21,6 +22,8 @@ import (
 	"sync"
 	"sync/atomic"
 	"time"
+
+	"golang.org/x/sync/errgroup"
 
 	"abad/api"
 	"abad/batch"
@@ -65,7 +68,8 @@ type Config struct {
 
 	// Plain reports that a batch is known to have no sealed value, which saves reading it.
 	Plain func(digest bft.Hash) bool
-	// Passed hears that all openings up to a block are durable, and how many were stored since the last call.
+	// Passed hears of a new [Unsealer.Height], and how many openings were stored since the last call. The height is 0 if they
+	// are of blocks that were passed earlier. Such a call can overlap with another one.
 	Passed func(ctx context.Context, height uint64, opened int)
 }
 
@@ -74,6 +78,9 @@ type Unsealer struct {
 	conf   Config
 	passed atomic.Uint64
 	opened atomic.Uint64
+	late   *late
+	// background marks the unsealer within a [late].
+	background bool
 
 	progress sync.Mutex // held while passed and these change
 	marked   uint64
@@ -95,16 +102,22 @@ func New(conf Config) (*Unsealer, error) {
 	if err != nil {
 		return nil, err
 	}
-	u := &Unsealer{conf: conf, marked: marked, distrust: map[bft.ID]time.Time{}}
-	u.passed.Store(u.marked)
-	return u, nil
+	u := newUnsealer(conf)
+	u.marked = marked
+	u.passed.Store(marked)
+	u.late, err = newLate(conf)
+	return u, err
 }
 
-// Height returns the last block up to which all openings are durable.
+func newUnsealer(conf Config) *Unsealer {
+	return &Unsealer{conf: conf, distrust: map[bft.ID]time.Time{}}
+}
+
+// Height returns the last block up to which all openings are durable, or left to the background: see [Unsealer.Complete].
 func (u *Unsealer) Height() uint64 { return u.passed.Load() }
 
 // Opened returns how many openings this process has stored.
-func (u *Unsealer) Opened() uint64 { return u.opened.Load() }
+func (u *Unsealer) Opened() uint64 { return u.opened.Load() + u.late.u.opened.Load() }
 
 // due is a value that the cluster opens.
 type due struct {
@@ -114,6 +127,15 @@ type due struct {
 
 // Run follows the log until ctx ends or the log stops. An error is about the store.
 func (u *Unsealer) Run(ctx context.Context) error {
+	ctx, stop := context.WithCancel(ctx)
+	parts, ctx := errgroup.WithContext(ctx)
+	parts.Go(func() error { return u.late.run(ctx) })
+	err := u.keepFollowing(ctx)
+	stop()
+	return errors.Join(err, parts.Wait())
+}
+
+func (u *Unsealer) keepFollowing(ctx context.Context) error {
 	for {
 		pass, end := context.WithCancelCause(ctx)
 		u.setRestart(end)
@@ -162,10 +184,13 @@ func (u *Unsealer) follow(ctx context.Context) error {
 	for len(queue) > 0 || u.conf.Reader.WaitHeight(ctx, read+1) == nil {
 		began := time.Now()
 		height := u.conf.Reader.Height()
-		if read+1 < height { // most steps have one block, and need not look
+		if read+1 < height && len(queue) == 0 { // most steps have one block, and need not look
 			read = min(u.conf.Reader.Lacking().Next(read+1)-1, height)
 		}
 		for last := min(height, read+markStep); read < last && len(queue) < MaxRun; read++ {
+			if len(queue) > 0 && u.conf.Reader.Lacks(read+1) { // no run spans a gap, see [gathering.givesUp]
+				break
+			}
 			found, err := u.find(read + 1)
 			if err != nil {
 				return fmt.Errorf("block %d: %w", read+1, err)
@@ -177,18 +202,21 @@ func (u *Unsealer) follow(ctx context.Context) error {
 		}
 		run := firstRun(queue)
 		queue = queue[len(run):]
-		openings := u.gather(ctx, run)
+		records, unopened := sortOut(run, u.gather(ctx, run))
 		if ctx.Err() != nil {
 			return nil
+		}
+		if err := u.late.postpone(unopened); err != nil {
+			return err
 		}
 		passed := read
 		if len(queue) > 0 {
 			passed = queue[0].height - 1
 		}
-		if err := u.save(ctx, run, openings, passed); err != nil || context.Cause(ctx) == errRewound {
+		if err := u.save(ctx, records, passed); err != nil || context.Cause(ctx) == errRewound {
 			return err
 		}
-		u.conf.Passed(ctx, passed, len(run))
+		u.conf.Passed(ctx, passed, len(records))
 		if len(run) > 0 && pace.Sleep(ctx, runPause-time.Since(began)) != nil {
 			return nil
 		}
@@ -205,9 +233,24 @@ func firstRun(queue []due) []due {
 	return queue
 }
 
+// sortOut returns the records of the openings that a run has got, and the blocks of the other values.
+func sortOut(run []due, openings []logstore.Opening) (records []store.Meta, unopened logstore.Ranges) {
+	for i, o := range openings {
+		if o.Known() {
+			records = append(records, o.Record(run[i].name))
+		} else {
+			unopened = unopened.With(run[i].height, run[i].height)
+		}
+	}
+	if len(unopened) > 1 { // so that they stay in one run
+		unopened = logstore.Ranges{around(unopened)}
+	}
+	return records, unopened
+}
+
 // find returns the values of a block that the cluster opens, without those whose openings are known.
 func (u *Unsealer) find(height uint64) (found []due, err error) {
-	if !u.conf.Keys.Opens(height) {
+	if !u.conf.Keys.Opens(height) || u.conf.Reader.Lacks(height) { // see [Unsealer.Filled]
 		return nil, nil
 	}
 	err = u.conf.Reader.Scan(height, u.conf.Plain, seal.Is, func(_ int, _ uint64, v batch.Value) error {
@@ -221,29 +264,26 @@ func (u *Unsealer) find(height uint64) (found []due, err error) {
 		}
 		return err
 	})
-	if errors.Is(err, logstore.ErrPruned) { // only what is unsealed is pruned, or a follower never had it
+	if errors.Is(err, logstore.ErrPruned) { // it was pruned meanwhile
 		return nil, nil
 	}
 	return found, err
 }
 
 // save stores the openings of a run, and how far the log is unsealed with them.
-func (u *Unsealer) save(ctx context.Context, run []due, openings []logstore.Opening, passed uint64) error {
+func (u *Unsealer) save(ctx context.Context, openings []store.Meta, passed uint64) error {
 	u.progress.Lock()
 	defer u.progress.Unlock()
 	if context.Cause(ctx) == errRewound {
 		return nil
 	}
-	if len(run) > 0 || passed >= u.marked+markStep && u.conf.Keys.Opens(passed) {
-		records := []store.Meta{{Name: markMeta, Data: binary.BigEndian.AppendUint64(nil, passed)}}
-		for i, o := range openings {
-			records = append(records, o.Record(run[i].name))
-		}
-		if err := u.conf.Store.SetMetas(records); err != nil {
+	if len(openings) > 0 || passed >= u.marked+markStep && u.conf.Keys.Opens(passed) {
+		mark := store.Meta{Name: markMeta, Data: binary.BigEndian.AppendUint64(nil, passed)}
+		if err := u.conf.Store.SetMetas(append(openings, mark)); err != nil {
 			return err
 		}
 		u.marked = passed
-		u.opened.Add(uint64(len(run)))
+		u.opened.Add(uint64(len(openings)))
 	}
 	u.passed.Store(passed)
 	return nil
