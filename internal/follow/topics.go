@@ -16,7 +16,7 @@ func (f *Follower) newTopics() *topics.Service {
 	c := f.conf
 	return topics.New(topics.Config{
 		Store: f.store, Reader: f.Reader, Dir: c.Dir, Cluster: c.Rules.Cluster, Keys: c.Keys, Links: c.Links, Log: c.Log, Stopped: store.ErrClosed,
-		Plain: func(bft.Hash) bool { return false }, Peers: f.peers,
+		Plain: func(bft.Hash) bool { return false }, Peers: f.peers, Faulty: c.Quorum.Faulty(),
 		Ask: func(ctx context.Context, peer bft.ID, r topics.Request) (a topics.Answer, err error) {
 			data, err := c.Peers[peer].API.RawTopicRecords(ctx, r.Height, r.From)
 			if err == nil {

@@ -30,7 +30,7 @@ func (n *Node) wireTopics() {
 	c := n.config
 	n.topics = topics.New(topics.Config{
 		Store: n.store, Reader: n.Reader, Dir: c.Dir, Cluster: c.Cluster, Keys: n.keys, Links: c.Links, Log: c.Log, Stopped: ErrStopped,
-		Plain: func(d bft.Hash) bool { return n.Mempool.IsPlain(d) }, Certify: n.certifyTopics, Peers: slices.Collect(n.peers.Others()),
+		Plain: func(d bft.Hash) bool { return n.Mempool.IsPlain(d) }, Certify: n.certifyTopics, Peers: slices.Collect(n.peers.Others()), Faulty: n.quorum.Faulty(),
 		Ask: func(ctx context.Context, peer bft.ID, r topics.Request) (topics.Answer, error) {
 			if !n.peers.Answers(peer) {
 				return topics.Answer{}, errors.New("a peer does not respond")

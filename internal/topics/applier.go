@@ -35,6 +35,7 @@ type applier struct {
 	start    checkpoint // as stored when the state was opened
 	aside    bool       // there is an index that was set aside
 	pastHole uint64     // those indexes are of no use until the state has this many records
+	inVain   time.Time  // since when all peers but f answer without the next records; zero: they do not
 
 	asideRecords func() uint64 // of the longest one
 }
@@ -83,10 +84,10 @@ func (a *applier) show() {
 		room, _ := a.conf.Store.Room()
 		prunable = prunable && room < store.RoomAmple // the blocks are needed again if the records are wrong
 	}
-	// What the peers lacked during one repair says nothing about the next. a.nowhere has no other writer, so this read needs no lock.
-	repaired := a.nowhere && len(a.conf.Peers) > 0 && st.Unchecked == 0 && st.Height >= a.conf.Reader.Lacking().Last()
+	// What the peers lacked during one repair says nothing about the next. Nobody else writes these fields, so the reads need no lock.
+	repaired := (a.nowhere || a.forgone) && len(a.conf.Peers) > 0 && st.Unchecked == 0 && st.Height >= a.conf.Reader.Lacking().Last()
 	a.update(func() {
-		a.rebuilding, a.nowhere = rebuilding, a.nowhere && !repaired
+		a.rebuilding, a.nowhere, a.forgone = rebuilding, a.nowhere && !repaired, a.forgone && !repaired
 		if early {
 			a.shown = nil
 		}
@@ -126,6 +127,7 @@ func (a *applier) run(ctx context.Context) error {
 			continue
 		}
 		pauses.Reset()
+		a.inVain = time.Time{}
 	}
 	return a.checkRoot()
 }

@@ -193,7 +193,12 @@ func (s *Service) keepHead(ctx context.Context) {
 		if errors.Is(err, errDamaged) && v != nil {
 			v.fail(err)
 		}
-		s.update(func() { s.absent, s.attempts = err != nil, s.attempts+1 })
+		s.update(func() {
+			if !s.absent {
+				s.failing = time.Now()
+			}
+			s.absent, s.attempts = err != nil, s.attempts+1
+		})
 		next = time.Now().Add(headPause)
 	}
 }

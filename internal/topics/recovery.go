@@ -20,6 +20,8 @@ const (
 	MaxAnswer = 4 * chunkBytes
 	// leastRate is how many records a peer must supply per second to be asked first for the next ones.
 	leastRate = 2000
+	// lastPeersWait is how long readiness waits for the last f peers, if the others can neither supply the records nor sign them.
+	lastPeersWait = 20 * time.Second
 	// backupMeta begins the names of the meta records in which a backup has the journal.
 	backupMeta = "topics-journal-"
 )
@@ -67,8 +69,8 @@ func (s *Service) Answer(ctx context.Context, r Request, turn Turn) (a Answer, e
 		}
 		return turn.run(ctx, func() error { return v.journal(r.From-1, &a) })
 	})
-	if err != nil && lacks {
-		return Answer{Lacks: true}, nil
+	if err != nil && lacks || r.From > 0 && errors.Is(err, ErrUnsigned) { // after an error, the peer would keep waiting for this copy
+		return Answer{Lacks: lacks}, nil
 	}
 	return a, err
 }
@@ -133,16 +135,22 @@ func (a *applier) fetchRecords(ctx context.Context) (trouble, err error) {
 	for {
 		var got Answer
 		var count uint64
-		began, lacking := time.Now(), 0
+		began, useless, lacking := time.Now(), 0, 0
 		trouble := a.askPeers(ctx, Request{Height: height, From: st.last.Records + 1}, askTimeout, func(ctx context.Context, answer Answer) (err error) {
 			got = answer
-			if count, err = a.checkRecords(ctx, &got); err != nil && answer.Lacks {
+			if count, err = a.checkRecords(ctx, &got); err == nil || ctx.Err() != nil { // the log here may be too short for a good answer
+				return err
+			}
+			if useless++; answer.Lacks {
 				lacking++
 				return errors.New("a peer lacks them too")
 			}
+			if len(answer.Proof.Head.Certificate) == 0 {
+				return ErrUnsigned
+			}
 			return err
 		})
-		a.update(func() { a.nowhere = trouble != nil && (a.nowhere || lacking == len(a.conf.Peers)) })
+		a.noteAnswers(trouble == nil, useless, lacking)
 		if room, _ := a.conf.Store.Room(); trouble == nil && room < store.RoomAmple && len(got.Records) > 0 { // or the node would halt
 			trouble = errNoRoom
 			a.update(func() { a.offered = max(a.offered, got.Proof.Head.Header.Epoch) })
@@ -174,13 +182,35 @@ func (a *applier) fetchRecords(ctx context.Context) (trouble, err error) {
 	}
 }
 
-// awaitsRecords reports whether the topics have not got past the pruned blocks, and a peer may have their records. That
+// noteAnswers records what came of asking the peers once: how many had nothing of use, and how many of these lack the records too.
+func (a *applier) noteAnswers(helped bool, useless, lacking int) {
+	peers := len(a.conf.Peers)
+	if helped || useless < max(1, peers-a.conf.Faulty) {
+		a.inVain = time.Time{}
+	} else if a.inVain.IsZero() {
+		a.inVain = time.Now()
+	}
+	overdue := !a.inVain.IsZero() && time.Since(a.inVain) >= lastPeersWait
+	a.update(func() {
+		a.nowhere = !helped && (a.nowhere || lacking == peers)
+		a.forgone = !helped && (a.forgone || overdue)
+	})
+}
+
+// awaitsRecords reports whether the topics have not got past the pruned blocks, and the peers that answer may yet help. That
 // holds from the start and between attempts, or operators could replace one node after another until none has the topics.
 func (s *Service) awaitsRecords() bool {
 	pruned := s.conf.Reader.Lacking().Last()
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return pruned > s.lastWithout() && (s.shown == nil || s.shown.unchecked || s.shown.height < pruned) && !s.nowhere
+	switch {
+	case pruned <= s.lastWithout() || s.nowhere || s.forgone:
+		return false
+	case s.shown == nil || s.shown.height < pruned:
+		return true
+	}
+	unsignable := s.absent && time.Since(s.failing) >= lastPeersWait
+	return s.shown.unchecked && !unsignable
 }
 
 // checkRecords returns the length of the journal, if an answer has its next records. It waits for the block of the head, so the

@@ -64,6 +64,8 @@ type Config struct {
 	// Ask has one of the Peers call [Service.Answer]. It need not check the answer.
 	Peers []bft.ID
 	Ask   func(context.Context, bft.ID, Request) (Answer, error)
+	// Faulty is how many of the Peers may never answer.
+	Faulty int
 }
 
 // checkpoint says that the journal has so many records after a block, and that they are durable. It is in the store, so that a log
@@ -99,9 +101,10 @@ type Service struct {
 	shown      *view // nil while there is none
 	durable    checkpoint
 	head       *keptHead
-	attempts   uint64 // to get one
-	absent     bool   // the last one has failed
-	turn       int    // among the peers
+	attempts   uint64    // to get one
+	absent     bool      // the last one has failed
+	failing    time.Time // since when they fail
+	turn       int       // among the peers
 	stopped    bool
 	trouble    error
 	since      time.Time // of the trouble
@@ -109,6 +112,7 @@ type Service struct {
 	fetching   bool      // records, from peers
 	fetched    uint64    // how many it has meanwhile
 	nowhere    bool      // every peer has said that it lacks them too, though it may have stopped since
+	forgone    bool      // all peers but f have long answered without them, so readiness no longer waits
 	known      uint64    // the journal has at least so many records
 	offered    uint64    // a peer has offered the records up to this block, and there was no room
 
@@ -315,7 +319,7 @@ func (s *Service) keepScrubbing(ctx context.Context, x index) error {
 	}
 }
 
-// Status returns nil if the log has no topics yet. The check is there until missing records have been fetched.
+// Status returns nil if the log has no topics yet. The check is there while missing records are awaited.
 func (s *Service) Status() (status *api.TopicStatus, checks []api.ReadyCheck) {
 	if s.Enabled() != nil {
 		return nil, nil
