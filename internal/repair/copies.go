@@ -140,9 +140,15 @@ func (r *Repairer) noteSlow(asked []bft.ID, heard map[bft.ID]bool) {
 }
 
 // mostLack reports whether all peers but f say that they do not have a record.
-func (r *Repairer) mostLack(failed []error) bool {
+func (r *Repairer) mostLack(failed []error) bool { return r.restLack(0, failed) }
+
+// restLack is mostLack if so many peers have given a copy, which are too few to be believed.
+func (r *Repairer) restLack(given int, failed []error) bool {
 	without := slices.DeleteFunc(failed, func(err error) bool { return !errors.Is(err, store.ErrNotFound) })
-	return len(without) >= min(r.conf.Quorum.Wait()-1, len(r.conf.Peers))
+	if given > 0 && len(without) == 0 {
+		return false
+	}
+	return given+len(without) >= min(r.conf.Quorum.Wait()-1, len(r.conf.Peers))
 }
 
 func (r *Repairer) blame(peer bft.ID, c store.Corruption) {
@@ -337,7 +343,7 @@ func (r *Repairer) names(ctx context.Context, height uint64) ([]byte, error) {
 		return names, err
 	}
 	var digest bft.Hash
-	said := logsync.Tally{}
+	said, given := logsync.Tally{}, 0
 	failed, unagreed := askEach(ctx, r,
 		func(ctx context.Context, peer bft.ID) ([]byte, error) { return voter.Names(ctx, peer, height, false) },
 		func(peer bft.ID, got []byte) bool {
@@ -345,12 +351,13 @@ func (r *Repairer) names(ctx context.Context, height uint64) ([]byte, error) {
 				r.blame(peer, store.Corruption{Kind: store.KindNames, Height: height})
 				return false
 			}
+			given++
 			return said.Add(peer, digest) >= r.conf.Quorum.Amplify()
 		})
-	if unagreed != nil && (err != nil || height >= voter.FirstRemembered() || !r.mostLack(failed)) {
+	if unagreed != nil && (err != nil || height >= voter.FirstRemembered() || !r.restLack(given, failed)) {
 		return nil, unagreed
 	}
-	if unagreed != nil { // the others have pruned them, and no vote depends on what the block carried
+	if unagreed != nil { // too many peers have pruned them, and no vote depends on what the block carried
 		return names, nil
 	}
 	r.blameOthers(said, digest, store.Corruption{Kind: store.KindNames, Height: height})

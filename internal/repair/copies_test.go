@@ -174,6 +174,31 @@ func TestBlockFromOnePeer(t *testing.T) {
 	s.repairs(true)
 }
 
+// oldNames is a voter whose memory begins with block first. Peer 1 has the names, peer 2 answers with an error, and peer 3 is down.
+type oldNames struct {
+	first  uint64
+	second error
+}
+
+func (v oldNames) FirstRemembered() uint64 { return v.first }
+func (oldNames) Started() bool             { return true }
+
+func (v oldNames) Names(_ context.Context, peer bft.ID, _ uint64, _ bool) ([]byte, error) {
+	return make([]byte, len(bft.Hash{})), map[bft.ID]error{2: v.second, 3: errors.New("it is down")}[peer]
+}
+
+// Names on which no vote depends follow from the batches, if the peers that answer are too few to confirm others.
+func TestOldNamesBesideADeadPeer(t *testing.T) {
+	s := newScene(t, plain)
+	must(t, s.conf.Store.Repair(firstBlock, s.right.Encode()))
+	for voter, want := range map[oldNames]bool{{2, store.ErrNotFound}: true, {1, store.ErrNotFound}: false, {2, errors.New("it is down")}: false} {
+		s.conf.Voter = voter
+		if _, err := s.names(t.Context(), 1); (err == nil) != want {
+			t.Errorf("%+v: %v", voter, err)
+		}
+	}
+}
+
 // The store forgets its list at a restart, and the file may have a sound label by then.
 func TestARestartBeforeTheRepair(t *testing.T) {
 	s := newScene(t, plain)
