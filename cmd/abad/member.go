@@ -503,4 +503,31 @@ func printChange(w io.Writer, c api.Change, now api.Members) {
 			fmt.Fprintf(w, "-\t%s\tleaves\n", memberAt(m.Name, m.Addr))
 		}
 	}
+	printWayOut(w, c, now)
+}
+
+// printWayOut says what to do if a change cannot get its approvals without members that are down.
+func printWayOut(w io.Writer, c api.Change, now api.Members) {
+	var down []string
+	up, possible := 0, 0
+	for _, m := range now.Members {
+		stays := slices.ContainsFunc(c.Members, func(next api.NextMember) bool { return next.Node != nil && *next.Node == m.Node })
+		if m.Up {
+			up++
+		}
+		if stays && (m.Up || slices.Contains(c.Wanted, m.Node)) {
+			possible++
+		} else if stays {
+			down = append(down, cmp.Or(text.Printable(m.Name), fmt.Sprint("node ", int(m.Node))))
+		}
+	}
+	if possible >= now.Needed || len(down) == 0 || now.Last > 0 {
+		return
+	}
+	fmt.Fprintf(w, "the change waits for the approval of a member that is down: %s\n", strings.Join(down, ", "))
+	if up < now.Needed {
+		fmt.Fprintf(w, "start it: no change is possible with fewer than %d members running\n", now.Needed)
+		return
+	}
+	fmt.Fprintln(w, "start it, or if it is gone for good, replace or remove it first (abad member replace, abad member remove), and then repeat this change")
 }
