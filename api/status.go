@@ -116,7 +116,7 @@ type Ready struct {
 
 // ReadyCheck is one condition for a node to be ready.
 type ReadyCheck struct {
-	Name string `json:"name"` // "driver", "store", "memory", "peers", "caught_up" or "topics"
+	Name string `json:"name"` // "driver", "store", "memory", "peers", "caught_up", "values" or "topics"
 	OK   bool   `json:"ok"`
 	Text string `json:"text"` // details for people
 }

@@ -294,7 +294,7 @@ func TestOldValuesComeAfterTheVotes(t *testing.T) {
 		if unused, _, err := c.nodes[3].Mempool.Recall(within(t), true, timeless(1)); unused > 0 || c.status(3).Ready {
 			t.Errorf("without the old values the node is ready, or would log one again: %v", err)
 		}
-		if _, err := c.nodes[3].Values(old.Block); !errors.Is(err, logstore.ErrUnsure) {
+		if _, err := c.nodes[3].Values(old.Block - retained/2); !errors.Is(err, logstore.ErrUnsure) {
 			t.Errorf("a reader is not told to try again: %v", err)
 		}
 		if c.awaitReady(); time.Since(began) > time.Minute {
@@ -332,6 +332,24 @@ func TestOldValuesOfASilentPeer(t *testing.T) {
 		c.start(2)
 		eventually(t, "all values", func() bool { return c.nodes[3].First() == 1 })
 		c.hasValues(1, 2)
+	})
+}
+
+// A peer that took such a snapshot would never help to open the value.
+func TestNoSnapshotSkipsAnUnopenedValue(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
+		c := newCluster(t, 4)
+		withheld := c.withhold(wire.AskOpenings, 1, 2, 3)
+		withheld.Store(true)
+		c.startAll()
+		c.submit(0, c.sealed(1))
+		c.quiet()
+		supplied := func() bool { return c.snapshotDigests(0, c.nodes[0].Height()) != nil }
+		if supplied() {
+			t.Error("there is a snapshot")
+		}
+		withheld.Store(false)
+		eventually(t, "a snapshot", supplied)
 	})
 }
 

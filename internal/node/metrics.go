@@ -109,7 +109,7 @@ func (n *Node) Metrics() (Metrics, error) {
 	f := Metrics{
 		Nodes: n.quorum.All(), Needed: n.quorum.Wait(), Self: int(n.config.Self), Names: n.config.Names,
 		Height: d.head.Height(), Certified: n.store.Certified(), Bytes: n.store.CommittedBytes(),
-		Unsealed: n.unsealer.Height(), Openings: n.unsealer.Opened(),
+		Unsealed: n.unsealer.Complete(), Openings: n.unsealer.Opened(),
 		Counts: d.history.counted(), Backlog: n.Mempool.Backlog(), Inputs: len(d.inputs) + len(d.decisionInputs),
 		Faults: d.peers.Faults.Kinds(), Net: n.peers.Stats(),
 	}

@@ -64,7 +64,6 @@ type Node struct {
 	catchUp    *catchup.Syncer
 	transfer   *transfer.Transfer
 	unsealer   *unseal.Unsealer
-	late       *unseal.Late
 	replicated *replicated
 	topics     *topics.Service
 	repairer   *repair.Repairer
@@ -242,7 +241,6 @@ func (n *Node) vote(ctx context.Context) error {
 	part("state transfer", n.transfer.Watch)
 	part("older headers", func(ctx context.Context) error { return n.catchUp.Backfill(ctx, n.config.Retain.Headers) })
 	part("older values", func(ctx context.Context) error { return n.catchUp.FillValues(ctx, n.config.Retain) })
-	part("older openings", func(ctx context.Context) error { return n.repairer.Retry(ctx, n.late.Run) })
 	part("accepted values", func(ctx context.Context) error { return n.Mempool.Resubmit(ctx, n.catchUp.SkippedBatches) })
 	part("attester", quiet(n.Attester.Run))
 	part("agreements", n.Outcomes.Run)

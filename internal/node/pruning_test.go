@@ -37,6 +37,16 @@ func TestFalseHeightsDoNotMovePruning(t *testing.T) {
 	}
 }
 
+// snapshotDigests asks a node for a snapshot, and returns nil if it has none.
+func (c *cluster) snapshotDigests(i int, height uint64) []byte {
+	var a peers.SnapshotAnswer
+	data, err := c.nodes[i].answer(within(c.t), 3, wire.AskSnapshot, codec.Marshal(peers.SnapshotRequest{Height: height, Parts: []string{"ledger", "outcomes"}}))
+	if err != nil || codec.Unmarshal(data, &a) != nil {
+		c.t.Fatal(err)
+	}
+	return a.Digests
+}
+
 // The state after a block without a certificate is the same whether a node is asked before that block, after later ones, or after a restart.
 func TestSnapshotsFromTheLastCertificateOn(t *testing.T) {
 	tier.Slow(t)
@@ -46,14 +56,6 @@ func TestSnapshotsFromTheLastCertificateOn(t *testing.T) {
 		c.makeBlocks(200, 0) // so that the oldest ids are pruned
 		c.propose("y", "here", 0)
 		c.quiet()
-		digests := func(i int, height uint64) []byte {
-			var a peers.SnapshotAnswer
-			data, err := c.nodes[i].answer(within(t), 3, wire.AskSnapshot, codec.Marshal(peers.SnapshotRequest{Height: height, Parts: []string{"ledger", "outcomes"}}))
-			if err != nil || codec.Unmarshal(data, &a) != nil {
-				t.Fatal(err)
-			}
-			return a.Digests
-		}
 		for _, n := range c.nodes { // no more certificates
 			n.Signer.Queue(func(ctx context.Context) error { <-ctx.Done(); return nil })
 		}
@@ -64,13 +66,13 @@ func TestSnapshotsFromTheLastCertificateOn(t *testing.T) {
 			func() { c.propose("y", "here", 2) },
 			func() { c.propose("z", "there", 0) },
 		} {
-			want[c.nodes[0].Height()] = digests(0, c.nodes[0].Height())
+			want[c.nodes[0].Height()] = c.snapshotDigests(0, c.nodes[0].Height())
 			step()
 			time.Sleep(time.Second)
 		}
 		compare := func(when string) {
 			for height, right := range want {
-				if got := digests(1, height); len(got) == 0 || !bytes.Equal(got, right) {
+				if got := c.snapshotDigests(1, height); len(got) == 0 || !bytes.Equal(got, right) {
 					t.Errorf("%s: the snapshot of block %d is %x, want %x", when, height, got, right)
 				}
 			}
@@ -84,7 +86,7 @@ func TestSnapshotsFromTheLastCertificateOn(t *testing.T) {
 
 		c.kill(1)
 		c.change(1, func(s *store.Store) error { return s.DropMeta(fmt.Sprint("undo/", s.Height())) }) // as after release 0.4.0
-		if c.start(1); digests(1, certified) != nil {
+		if c.start(1); c.snapshotDigests(1, certified) != nil {
 			t.Error("there is a snapshot of a state that the node cannot know")
 		}
 	})

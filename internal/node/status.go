@@ -28,7 +28,7 @@ func (n *Node) Status(ctx context.Context) (s Status, err error) {
 		return s, err
 	}
 	n.Describe(&s.Status) // reads the store, for which the driver should not wait
-	s.Integrity = n.repairer.Status()
+	s.Integrity, s.Unopened = n.repairer.Status(), n.unsealer.Unopened()
 	topics, checks := n.topics.Status()
 	s.Topics = topics
 	if n.catchUp.Filling() && s.Halted == "" {

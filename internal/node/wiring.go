@@ -125,24 +125,28 @@ func (n *Node) wireParts(d *driver) (err error) {
 	n.transfer = transfer.New(transfer.Config{
 		Peers: n.peers, Head: n.head, Store: n.store, CatchUp: n.catchUp, Keys: n.keys, Retain: c.Retain, Epochs: c.Epochs, Dir: c.Dir, Log: c.Log,
 		Parts: map[string]transfer.Part{"outcomes": n.Outcomes}, RestoreFrom: d.replica.Log().RestoreFrom,
+		Unsealed: func() uint64 { return n.unsealer.Height() },
 		Believable: func(name string, data []byte) bool {
 			return n.Outcomes.Believable(name, data) || n.Attester.Believable(name, data)
 		},
 	})
 	d.rollback, d.signer, d.mempool, d.catchUp, d.outcomes, d.decider = n.rollback, n.Signer, n.Mempool, n.catchUp, n.Outcomes, n.Outcomes.Decider()
-	if n.unsealer, err = unseal.New(n.unsealing()); err != nil {
-		return err
-	}
-	late := n.unsealing()
-	late.Passed = func(context.Context, uint64, int) { n.head.Changed.Signal() }
-	n.late, err = unseal.NewLate(late)
+	n.unsealer, err = unseal.New(n.unsealing())
 	return err
 }
 
 // filledValues shows readers the values of blocks that a state transfer has skipped.
 func (n *Node) filledValues(first, last uint64) error {
 	defer n.IndexFilled()
-	return n.late.Add(first, last)
+	return n.unsealer.Filled(first, last)
+}
+
+// awaitOldOpenings waits for the openings in those blocks. After this era, the members that have them may be gone.
+func (n *Node) awaitOldOpenings(ctx context.Context) error {
+	if err := n.head.Wait(ctx, func() bool { return !n.catchUp.Filling() }); err != nil {
+		return err
+	}
+	return n.unsealer.AwaitFilled(ctx)
 }
 
 // scrubbed hears of each block that the scrub has checked.
@@ -208,13 +212,15 @@ func (n *Node) unsealing() unseal.Config {
 		},
 		Lied: func(peer bft.ID, why error) { d.peers.Faults.Record(bft.Fault{Peer: peer, Why: why}) },
 		Passed: func(ctx context.Context, height uint64, opened int) {
-			n.Mempool.Unsealed(height, opened)
+			if height > 0 {
+				n.Mempool.Unsealed(height, opened)
+			}
 			if opened > 0 {
 				n.head.Changed.Signal()
 			}
 			due := func() uint64 { return replica.BeaconsDue(n.quorum, height, n.Signer.Released()) }
 			// Other blocks are no news for the replica.
-			if height > 0 && height == n.head.EraEnd() && n.Beacons.Await(ctx, due) == nil {
+			if height > 0 && height == n.head.EraEnd() && n.awaitOldOpenings(ctx) == nil && n.Beacons.Await(ctx, due) == nil {
 				_ = d.do(ctx, func() { d.replica.Unsealed(time.Now(), height) }) // an error means that the node is stopping
 			}
 		},

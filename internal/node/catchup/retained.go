@@ -86,7 +86,8 @@ func (c *Syncer) endRound(left logstore.Ranges) error {
 	for _, gap := range left {
 		c.log.Warn("continuing without the values of some blocks, which are pruned", "first", gap.First, "last", gap.Last)
 	}
-	defer c.filling.Store(false)
+	c.filling.Store(false)
+	c.head.Changed.Signal()
 	return c.store.DropMeta(fillingMeta)
 }
 

@@ -198,6 +198,9 @@ type turn struct {
 // export writes the snapshot of a lease, and keeps it until ctx ends.
 func (s *Server) export(ctx context.Context, l *lease, captures []Capture, t *turn) {
 	err := s.conf.Head.Wait(ctx, func() bool { return s.conf.Store.Height() >= l.height })
+	for err == nil && s.conf.Unsealed() < l.height { // the peer gives no shares for the sealed values that it skips
+		err = pace.Sleep(ctx, s.conf.Peers.Trips(1))
+	}
 	t.mu.Lock()
 	if err == nil {
 		err = pace.Sleep(ctx, t.worked.Delay(exportShare*exportBurst, time.Now()))

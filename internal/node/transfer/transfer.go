@@ -93,6 +93,8 @@ type Config struct {
 	Parts map[string]Part
 	// Believable reports whether a meta record of a backup proves itself, see [logstore.Believable].
 	Believable func(name string, data []byte) bool
+	// Unsealed is [unseal.Unsealer.Height].
+	Unsealed func() uint64
 	// RestoreFrom is [ledger.Machine.RestoreFrom].
 	RestoreFrom func(height uint64) uint64
 }
