@@ -25,6 +25,11 @@ type lockstep struct {
 	landed   []flight
 	scratch  []byte
 	syncs    int // of all nodes
+
+	// route, if set, says how many steps a flight takes to a node. The flight is never for everyone.
+	route   func(f flight) int
+	later   map[time.Time][]flight
+	onBlock func(Block) // if set, it gets the blocks of node 0
 }
 
 type flight struct {
@@ -33,7 +38,10 @@ type flight struct {
 	batch    ledger.Hold
 }
 
-func newLockstep(tb testing.TB, n int) *lockstep {
+func newLockstep(tb testing.TB, n int) *lockstep { return newLockstepWith(tb, n, 0, stepTime) }
+
+// newLockstepWith also takes the protocol version, and the delay that the nodes measure.
+func newLockstepWith(tb testing.TB, n int, rules bft.Rules, delay time.Duration) *lockstep {
 	q, err := bft.NewQuorum(n)
 	if err != nil {
 		tb.Fatal(err)
@@ -41,13 +49,13 @@ func newLockstep(tb testing.TB, n int) *lockstep {
 	c := &lockstep{tb: tb, now: start, waiting: make([]bool, n), scratch: make([]byte, 0, 1<<16)}
 	for id, signer := range cointest.Signers(n, q.Amplify(), 1) {
 		self := bft.ID(id)
-		r := New(Config{Config: ledger.Config{Quorum: q, Self: self, Signer: signer}, Pack: func() (Batch, bool) { return c.pack(self) }})
+		r := New(Config{Config: ledger.Config{Quorum: q, Self: self, Rules: rules, Signer: signer}, Pack: func() (Batch, bool) { return c.pack(self) }})
 		c.replicas = append(c.replicas, r)
 		c.must(r.Resume(start))
 		trips := make([]Trip, n)
 		for peer := range q.IDs() {
 			c.must(r.Input(start, ledger.Link{Peer: peer, Up: true}))
-			trips[peer] = Trip{2 * stepTime, 2 * stepTime}
+			trips[peer] = Trip{2 * delay, 2 * delay}
 		}
 		r.Trips(trips)
 	}
@@ -79,6 +87,9 @@ func (c *lockstep) pack(author bft.ID) (Batch, bool) {
 func (c *lockstep) step() {
 	c.now = c.now.Add(stepTime)
 	c.landed, c.flying = c.flying, c.landed[:0]
+	if c.route != nil {
+		c.reroute()
+	}
 	for _, r := range c.replicas {
 		for _, f := range c.landed {
 			switch {
@@ -98,6 +109,21 @@ func (c *lockstep) step() {
 	}
 }
 
+// reroute replaces the flights of the last step by those that land now.
+func (c *lockstep) reroute() {
+	for _, f := range c.landed {
+		for _, r := range c.replicas {
+			if one := f; f.to == bft.Everyone || f.to == r.self {
+				one.to = r.self
+				lands := c.now.Add(time.Duration(c.route(one)-1) * stepTime)
+				c.later[lands] = append(c.later[lands], one)
+			}
+		}
+	}
+	c.landed = c.later[c.now]
+	delete(c.later, c.now)
+}
+
 func (c *lockstep) carryOut(r *Replica, out Ready) {
 	if len(out.Journal)+len(out.Blocks) > 0 {
 		c.syncs++
@@ -110,6 +136,9 @@ func (c *lockstep) carryOut(r *Replica, out Ready) {
 	}
 	for _, b := range out.Blocks {
 		b.Block.Encode()
+		if c.onBlock != nil && r.self == 0 {
+			c.onBlock(b)
+		}
 		if height := b.Block.Header.Epoch; height%16 == 0 {
 			c.must(r.Input(c.now, ledger.Certified{Epoch: height - 8}))
 		}

@@ -19,7 +19,7 @@ const votedEpochs = 64
 // quorum. But each would cost a sync and a frame to each peer, and the block has to
 // wait for the last one anyway.
 type together struct {
-	slots int // number of slots in the last block, so the expected number of votes
+	slots int // number of slots in the last block without those of laggards, so the expected number of votes
 	said  [votedEpochs]votes
 }
 
@@ -27,6 +27,16 @@ type together struct {
 type votes struct {
 	epoch            uint64
 	echo, ready, aux int
+}
+
+// expect takes the slots of a new block.
+func (t *together) expect(accepted []bft.ID, laggards bft.IDSet) {
+	t.slots = 0
+	for _, id := range accepted {
+		if !laggards.Has(id) {
+			t.slots++
+		}
+	}
 }
 
 // wait returns how long a message may wait for others of its kind: grace, or 0. READY and AUX
@@ -100,9 +110,12 @@ type lastWord struct {
 }
 
 // forStragglers reports whether to hold a message back. AUX is needed if a node is
-// missing, and for a slot that is voted out, because first votes only decide 1.
+// missing or a laggard, and for a slot that is voted out, because first votes only decide 1.
 func (r *Replica) forStragglers(m ledger.Msg) bool {
-	return m.ACS.ABA.Kind == aba.Decide || accepts(m.ACS.ABA) && r.stragglers.prompt == 0 && !r.together.incomplete(m.Epoch)
+	if !accepts(m.ACS.ABA) {
+		return m.ACS.ABA.Kind == aba.Decide
+	}
+	return r.stragglers.prompt == 0 && !r.together.incomplete(m.Epoch) && r.laggards().Len() == 0
 }
 
 // accepts reports whether a vote is the AUX that follows when enough first votes are for a slot.

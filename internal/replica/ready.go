@@ -178,6 +178,8 @@ func (r *Replica) Ready(now time.Time) Ready {
 
 // expire ends the waits that are over.
 func (r *Replica) expire(now time.Time) {
+	r.checkEpochs(now)
+	r.releaseDue(now)
 	if enough := r.headers.of(r.log.Height() + 1).enough; r.pacer.took.count == 0 && !enough.IsZero() {
 		r.pacer.first, r.pacer.trip = min(now.Sub(enough), maxSample), r.trip
 	}
@@ -217,7 +219,7 @@ func (r *Replica) nextWake(now time.Time) (at time.Time) {
 	if !r.pacer.follow.IsZero() {
 		rest = r.pacer.follow
 	}
-	for _, t := range []time.Time{r.notResting(rest), r.synced.due, r.synced.announce, r.signing.tailAt, r.signBy(), r.timeouts.next(now), r.stragglers.next()} {
+	for _, t := range []time.Time{r.notResting(rest), r.synced.due, r.synced.announce, r.signing.tailAt, r.signBy(), r.timeouts.next(now), r.timeouts.lateness.nextCheck(), r.stallsAt(), r.stragglers.next()} {
 		if !t.IsZero() && (at.IsZero() || t.Before(at)) {
 			at = t
 		}

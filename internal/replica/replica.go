@@ -9,7 +9,7 @@
 // depends on time:
 //
 //   - when to open the next epoch (pacer, phase);
-//   - how long a block waits for a late slot (timeouts);
+//   - how long a block waits for a late slot (timeouts), and for whose (lateness);
 //   - which messages wait for others, to share a frame (together, stragglers);
 //   - which blocks to sign, and when (signing).
 //
@@ -124,8 +124,9 @@ func New(c Config) *Replica {
 		decisions: decision.New(decision.Config{Quorum: c.Quorum, Self: c.Self, Cluster: c.Cluster, Era: c.Ended.Era(), Signer: c.Signer, Archive: c.Archive, Keep: c.KeepDecisions}),
 		answers:   answers{silent: make([]uint64, c.Quorum.All())}, grown: make([]grown, c.Quorum.All()),
 		peers: make([]peer, c.Quorum.All()), opened: map[uint64]time.Time{}, spoken: map[uint64]bft.IDSet{},
-		phase:   phase{peers: make([]opening, c.Quorum.All())},
-		signing: signing{half: uint64(cmp.Or(c.Limits.Uncertified, ledger.MaxUncertified)) / 2},
+		phase:    phase{peers: make([]opening, c.Quorum.All())},
+		timeouts: timeouts{lateness: newLateness(c.Quorum, c.Rules)},
+		signing:  signing{half: uint64(cmp.Or(c.Limits.Uncertified, ledger.MaxUncertified)) / 2},
 	}
 }
 
@@ -233,6 +234,9 @@ func (r *Replica) Input(now time.Time, in ledger.In) error {
 // Hold says that a batch is in the store or is being written.
 func (r *Replica) Hold(now time.Time, b Batch) {
 	r.synced.batches++
+	if r.quorum.Valid(b.Author) {
+		r.timeouts.lateness.active[b.Author] = r.log.Height() + r.window
+	}
 	if b.Author == r.self {
 		r.pacer.large, r.pacer.values = b.Data == nil, len(b.Values)
 		r.syncWithin(now, lull) // a client may be waiting for it
@@ -252,18 +256,24 @@ func (r *Replica) Handle(now time.Time, from bft.ID, set ledger.Set) (news bool)
 	r.silent.Remove(from)
 	if set.Epoch <= r.log.Joined()+r.window { // others do not count
 		r.furthest = max(r.furthest, set.Epoch)
-		if slices.ContainsFunc(set.ACS, func(m acs.Msg) bool { return m.RBC.Kind == rbc.Val && m.Slot == from }) {
+		if slices.ContainsFunc(set.ACS, headerOf(from)) {
 			r.phase.heard(from, set.Epoch, now.Add(-r.peers[from].trip.Usual/2))
-			r.headers.heard(r.quorum, from, set.Epoch, now, r.peers[from].height+r.window/2 < r.log.Height())
+			returning := r.peers[from].height+r.window/2 < r.log.Height()
+			r.headers.heard(r.quorum, from, set.Epoch, now, returning || r.laggards().Has(from))
 		}
 		r.beforeOpening(now, false)
+	}
+	said := len(set.ACS)
+	if news = r.setAside(now, from, &set); said > 0 && len(set.ACS) == 0 {
+		return news
 	}
 	step := r.log.HandleSet(from, set)
 	if set.Epoch == r.stragglers.lacking && len(step.Out) > 0 && unanimous(r.log.Slots(set.Epoch)) {
 		r.stragglers.lacking = 0
 	}
 	r.absorb(now, step)
-	return len(step.Out)+len(step.Send) > 0 // every recorded message causes a journal entry
+	r.followEchoes(now, set.Epoch)
+	return news || len(step.Out)+len(step.Send) > 0 // every recorded message causes a journal entry
 }
 
 // beforeOpening is called before this node may open an epoch: after a rest, or when a
@@ -306,6 +316,9 @@ func (r *Replica) distribute(now time.Time, step ledger.Step) {
 	for _, e := range step.Send {
 		if e.Msg.Cert.IsZero() {
 			r.spoke(e.Msg.Epoch, e.Msg.ACS.Slot)
+		}
+		if e.Msg.ACS.RBC.Kind == rbc.Echo {
+			r.echoed(now, e.Msg.ACS.Slot, e.Msg.Epoch)
 		}
 		if e.To == bft.Everyone || e.To == r.self {
 			r.toSelf = append(r.toSelf, e.Msg)
@@ -375,7 +388,8 @@ func (r *Replica) committed(now time.Time, c ledger.Committed) {
 	if r.synced.announce.IsZero() {
 		r.synced.announce = now.Add(r.straggle() / announceParts)
 	}
-	r.together.slots = len(c.Block.Header.Accepted)
+	r.timeouts.lateness.committed(r.quorum, epoch, now)
+	r.together.expect(c.Block.Header.Accepted, r.laggards())
 	r.synced.blocks = append(r.synced.blocks, b)
 	// The last block of an earlier era proves that era's blocks. They are not signed with the key of
 	// this one: a beacon would have two values.
