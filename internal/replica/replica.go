@@ -92,6 +92,7 @@ type Replica struct {
 	phase      phase
 	headers    headers
 	timeouts   timeouts
+	lateness   lateness
 	together   together
 	stragglers stragglers
 	signing    signing
@@ -125,7 +126,7 @@ func New(c Config) *Replica {
 		answers:   answers{silent: make([]uint64, c.Quorum.All())}, grown: make([]grown, c.Quorum.All()),
 		peers: make([]peer, c.Quorum.All()), opened: map[uint64]time.Time{}, spoken: map[uint64]bft.IDSet{},
 		phase:    phase{peers: make([]opening, c.Quorum.All())},
-		timeouts: timeouts{lateness: newLateness(c.Quorum, c.Rules)},
+		lateness: newLateness(c.Quorum, c.Rules),
 		signing:  signing{half: uint64(cmp.Or(c.Limits.Uncertified, ledger.MaxUncertified)) / 2},
 	}
 }
@@ -235,7 +236,7 @@ func (r *Replica) Input(now time.Time, in ledger.In) error {
 func (r *Replica) Hold(now time.Time, b Batch) {
 	r.synced.batches++
 	if r.quorum.Valid(b.Author) {
-		r.timeouts.lateness.active[b.Author] = r.log.Height() + r.window
+		r.lateness.active[b.Author] = r.log.Height() + r.window
 	}
 	if b.Author == r.self {
 		r.pacer.large, r.pacer.values = b.Data == nil, len(b.Values)
@@ -388,7 +389,7 @@ func (r *Replica) committed(now time.Time, c ledger.Committed) {
 	if r.synced.announce.IsZero() {
 		r.synced.announce = now.Add(r.straggle() / announceParts)
 	}
-	r.timeouts.lateness.committed(r.quorum, epoch, now)
+	r.lateness.committed(r.quorum, epoch, now)
 	r.together.expect(c.Block.Header.Accepted, r.laggards())
 	r.synced.blocks = append(r.synced.blocks, b)
 	// The last block of an earlier era proves that era's blocks. They are not signed with the key of

@@ -276,7 +276,7 @@ func TestLaggardsAreLaterThanTheOthers(t *testing.T) {
 	}
 	r.wasLate(3, lateBlocks*lateSlot)
 	for epoch := range uint64(5 * lateBlocks) {
-		r.timeouts.lateness.committed(r.quorum, epoch, start)
+		r.lateness.committed(r.quorum, epoch, start)
 	}
 	if r.laggards().Len() > 0 {
 		t.Error("a node stays a laggard although it is no longer late")
@@ -289,7 +289,7 @@ func reformed(t *testing.T, shunning int) *troubled {
 	c.run(20, often, c.replicas)
 	for _, r := range c.replicas[:shunning] {
 		r.wasLate(3, lateBlocks*lateSlot)
-		r.timeouts.lateness.spoiled[3] = maxSpoiled
+		r.lateness.spoiled[3] = maxSpoiled
 	}
 	c.run(20, often, c.replicas)
 	return c
@@ -338,10 +338,10 @@ func TestHeadersAsideAreBounded(t *testing.T) {
 	c := reformed(t, 3)
 	r := c.replicas[0]
 	last := r.log.Height() + r.window
-	want := len(r.timeouts.lateness.aside) + 1
+	want := len(r.lateness.aside) + 1
 	for i, epoch := range []uint64{last, last, last + 1} {
-		if news := r.Handle(c.now, 3, val(3, epoch).Set()); news != (i == 0) || len(r.timeouts.lateness.aside) != want {
-			t.Errorf("header %d: news %v, and %d are aside, want %d", i, news, len(r.timeouts.lateness.aside), want)
+		if news := r.Handle(c.now, 3, val(3, epoch).Set()); news != (i == 0) || len(r.lateness.aside) != want {
+			t.Errorf("header %d: news %v, and %d are aside, want %d", i, news, len(r.lateness.aside), want)
 		}
 	}
 }

@@ -15,7 +15,7 @@ var notStored = []string{
 	// What only sets the pace.
 	"replica.Replica.peers", "replica.Replica.trip", "replica.Replica.silent", "replica.Replica.opened", "replica.Replica.last",
 	"replica.Replica.alone", "replica.Replica.furthest", "replica.Replica.packed", "replica.Replica.pacer", "replica.Replica.phase",
-	"replica.Replica.headers", "replica.Replica.timeouts", "replica.Replica.together", "replica.Replica.stragglers", "replica.Replica.signing",
+	"replica.Replica.headers", "replica.Replica.timeouts", "replica.Replica.lateness", "replica.Replica.together", "replica.Replica.stragglers", "replica.Replica.signing",
 	"ledger.Machine.leaders", "ledger.pool.changed", "ledger.held.since",
 	// What is on its way out, or asked for again.
 	"replica.Replica.ready", "replica.Replica.synced", "replica.Replica.given", "replica.Replica.framed", "ledger.epoch.wanted",
