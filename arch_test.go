@@ -96,7 +96,7 @@ var house = []room{
 	{"node/signer", "codec pace bft coin ledger chain store retry net logstore beacons node/head node/peers"},
 	{"node/attester", "codec pace bft coin decision attest store retry logstore node/head node/peers node/spelling node/rollback node/signer"},
 	{"node/mempool", "codec pace bft batch seal ledger agree outcome chain replica store retry net logstore logsync node/head node/peers topic"},
-	{"node/catchup", "pace bft batch ledger chain store retry net wire logstore logsync repair node/head node/peers node/signer"},
+	{"node/catchup", "pace bft batch ledger chain store net wire logstore logsync repair node/head node/peers node/signer"},
 	{"node/transfer", "codec pace system bft ledger replica store retry net logstore logsync repair node/head node/peers node/rollback node/mempool node/catchup"},
 	{"node/outcomes", "text codec pace system bft batch coin aba ledger decision agree outcome handover replica store retry fresh logstore node/head node/peers node/spelling node/signer node/mempool node/transfer"},
 	{"node/offline", "codec pace bft ledger store net wire logstore beacons repair node/head node/peers node/rollback node/transfer node/outcomes"},

@@ -13,6 +13,7 @@ import (
 	"abad/bft"
 	"abad/internal/logstore"
 	"abad/internal/node/peers"
+	"abad/internal/pace"
 	"abad/internal/testnet"
 	"abad/internal/tier"
 	"abad/internal/wire"
@@ -294,7 +295,7 @@ func TestOldValuesComeAfterTheVotes(t *testing.T) {
 		if unused, _, err := c.nodes[3].Mempool.Recall(within(t), true, timeless(1)); unused > 0 || c.status(3).Ready {
 			t.Errorf("without the old values the node is ready, or would log one again: %v", err)
 		}
-		if _, err := c.nodes[3].Values(old.Block - retained/2); !errors.Is(err, logstore.ErrUnsure) {
+		if _, err := c.nodes[3].Values(old.Block - 3*retained/2); !errors.Is(err, logstore.ErrUnsure) {
 			t.Errorf("a reader is not told to try again: %v", err)
 		}
 		if c.awaitReady(); time.Since(began) > time.Minute {
@@ -332,6 +333,30 @@ func TestOldValuesOfASilentPeer(t *testing.T) {
 		c.start(2)
 		eventually(t, "all values", func() bool { return c.nodes[3].First() == 1 })
 		c.hasValues(1, 2)
+	})
+}
+
+// Only a faulty peer has the old values, and it supplies them slowly.
+func TestRareValuesDoNotHoldUpReadiness(t *testing.T) {
+	tier.Slow(t)
+	inBubble(t, func(t *testing.T) {
+		c := newThirds(t, 4)
+		c.confs[2].Retain.Blocks, c.confs[3].Retain.Blocks = 0, 0
+		c.confs[2].hooks.answer = func(ctx context.Context, kind byte, honest func() ([]byte, error)) ([]byte, error) {
+			if kind == wire.AskBatch || kind == wire.AskBlocks {
+				_ = pace.Sleep(ctx, 3*time.Second)
+			}
+			return honest()
+		}
+		c.begin()
+		c.kill(3)
+		c.age(4 * retained)
+		c.start(3)
+		c.transferred(3)
+		if c.awaitReady(); c.nodes[3].First() == 1 {
+			t.Error("the node has waited for all values")
+		}
+		c.hasValues(1, 0)
 	})
 }
 

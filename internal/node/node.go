@@ -241,7 +241,7 @@ func (n *Node) vote(ctx context.Context) error {
 	part("state transfer", n.transfer.Watch)
 	part("older headers", func(ctx context.Context) error { return n.catchUp.Backfill(ctx, n.config.Retain.Headers) })
 	part("older values", func(ctx context.Context) error { return n.catchUp.FillValues(ctx, n.config.Retain) })
-	part("accepted values", func(ctx context.Context) error { return n.Mempool.Resubmit(ctx, n.catchUp.SkippedBatches) })
+	part("accepted values", func(ctx context.Context) error { return n.Mempool.Resubmit(ctx, n.catchUp.VisitSkipped) })
 	part("attester", quiet(n.Attester.Run))
 	part("agreements", n.Outcomes.Run)
 	<-ctx.Done()

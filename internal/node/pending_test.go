@@ -95,15 +95,14 @@ func TestABatchInTwoBlocksOutlivesTheFirst(t *testing.T) {
 // A node answers 202 for two values whose ids never expire, and is then away for long. Only the first has reached its peers.
 func TestAcceptedValuesOutliveATransfer(t *testing.T) {
 	tier.Slow(t)
-	for name, test := range map[string]struct{ own, peers uint64 }{
-		"the peers have the headers": {200, 0},
-		"nobody has the headers":     {200, 200},
+	for name, forgetful := range map[string][]int{
+		"one peer has the headers": {1, 3},
+		"nobody has the headers":   {0, 1, 2, 3},
 	} {
 		t.Run(name, func(t *testing.T) {
 			inBubble(t, func(t *testing.T) {
 				c, sent, unsent := newThirds(t, 4), timeless(1), timeless(2)
-				atEach([]int{0, 1, 2}, func(i int) { c.confs[i].Retain.Headers = test.peers })
-				c.confs[3].Retain.Headers = test.own
+				atEach(forgetful, func(i int) { c.confs[i].Retain.Headers = 200 })
 				c.begin()
 				c.network.Partition(func(_, to int) bool { return to == 3 })
 				c.accept(3, sent)
@@ -120,7 +119,7 @@ func TestAcceptedValuesOutliveATransfer(t *testing.T) {
 				c.start(3)
 				c.await("the value", func(n *Node) bool { _, err := n.Find(t.Context(), unsent.ID); return err == nil })
 				time.Sleep(5 * time.Second)
-				if r, err := c.nodes[0].Find(t.Context(), sent.ID); err == nil && test.peers == 0 {
+				if r, err := c.nodes[0].Find(t.Context(), sent.ID); err == nil && !slices.Contains(forgetful, 0) {
 					t.Errorf("block %d repeats a value", r.Block)
 				}
 				if r, _ := c.nodes[0].Find(t.Context(), unsent.ID); r.Others {

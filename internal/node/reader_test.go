@@ -102,6 +102,7 @@ func pruning(conf Config) Config {
 
 // prune prunes the log of a node that does not run.
 func prune(t *testing.T, n *Node) {
+	n.replicated.known = n.Height() // its peers do not run
 	height := n.Height()
 	inside[atomic.Uint64](n.Outcomes, "agreer.stored").Store(height)
 	running, stop := context.WithCancel(t.Context())

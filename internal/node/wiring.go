@@ -143,8 +143,10 @@ func (n *Node) filledValues(first, last uint64) error {
 
 // awaitOldOpenings waits for the openings in those blocks. After this era, the members that have them may be gone.
 func (n *Node) awaitOldOpenings(ctx context.Context) error {
-	if err := n.head.Wait(ctx, func() bool { return !n.catchUp.Filling() }); err != nil {
-		return err
+	for n.catchUp.Filling() {
+		if err := pace.Sleep(ctx, n.peers.Trips(10)); err != nil {
+			return err
+		}
 	}
 	return n.unsealer.AwaitFilled(ctx)
 }

@@ -6,11 +6,8 @@ import (
 	"fmt"
 	"time"
 
-	"abad/bft"
 	"abad/internal/logstore"
-	"abad/internal/logsync"
 	"abad/internal/pace"
-	"abad/internal/retry"
 	"abad/ledger"
 	"abad/store"
 )
@@ -79,24 +76,3 @@ func (c *Syncer) fillAnchors(ctx context.Context) error {
 
 // backfillRest is the least pause between two requests of [Syncer.Backfill]: twice what a peer's budget needs for one.
 const backfillRest = 2 * 10 * olderBlocks * olderCost
-
-// SkippedBatches visits the batches of the blocks after a height whose headers the store lacks, as far back as f+1 peers retain them.
-func (c *Syncer) SkippedBatches(ctx context.Context, after uint64, visit func(bft.Hash)) error {
-	for last := c.store.FirstBlock() - 1; ; {
-		err := c.eachConfirmed(ctx, after+1, last, func(blocks []logsync.Block) error {
-			for _, b := range blocks {
-				for _, t := range b.Batches {
-					visit(t.Digest)
-				}
-			}
-			last -= uint64(len(blocks))
-			return pace.Sleep(ctx, backfillRest)
-		})
-		if err == nil || unavailable(err) {
-			return ctx.Err()
-		}
-		if err := pace.Sleep(ctx, retry.Hold); err != nil {
-			return err
-		}
-	}
-}

@@ -80,9 +80,6 @@ func (c *Syncer) commitAfterGap(b *ledger.Block) error {
 	if err := c.checkFollows(b); err != nil {
 		return err
 	}
-	if err := c.store.SetMeta(fillingMeta, []byte{1}); err != nil {
-		return err
-	}
 	if err := logstore.SkipValues(c.store, c.store.Height()+1, b.Header.Epoch); err != nil {
 		return err
 	}

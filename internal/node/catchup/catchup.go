@@ -5,7 +5,7 @@
 //   - [Syncer.FetchAhead] gets blocks without payload for package mempool, whose clients wait for receipts;
 //   - [Syncer.NewRepairer] lets package repair replace corrupt records;
 //   - older.go gets the blocks before a snapshot: first those that a start needs (base.go), and while the node votes again the other
-//     headers (backfill.go) and the values (retained.go). scarce.go checks those of a backup.
+//     headers (backfill.go) and the values (retained.go). scarce.go reads those that few peers retain.
 //
 // It also serves such requests. It owns the copier of package logsync, the windows of its pulls, and the goroutines of Run. It may call
 // head, peers and signer, and reaches the driver and the batches of package mempool only through its [Config].
@@ -94,8 +94,8 @@ type Syncer struct {
 	windows   *pullWindows
 	progress  logsync.Progress
 	skips     logstore.SkipCheck
-	supplier  int // see [Syncer.nextSupplier]
-	filling   atomic.Bool
+	filling   atomic.Bool               // the store has [fillingMeta]
+	rareSince atomic.Pointer[time.Time] // see [rarePatience]
 
 	mu      sync.Mutex
 	lacking bft.IDSet // peers that lack the next blocks or their values
@@ -432,7 +432,7 @@ func (c *Syncer) storeBatch(ctx context.Context, height uint64, from bft.ID, d b
 	var err error
 	if data == nil {
 		if data, err = c.conf.Batches.AwaitBatch(ctx, d); errors.Is(err, store.ErrNotFound) {
-			data, err = c.pull(ctx, height, d)
+			data, err = c.pull(ctx, height, d, func() {})
 		}
 		if err != nil {
 			return ledger.Hold{}, err
@@ -446,17 +446,22 @@ func (c *Syncer) storeBatch(ctx context.Context, height uint64, from bft.ID, d b
 }
 
 // pull gets a batch from the peers that have its block. Each has a window of requests, so the quicker ones get more. What
-// one of them is late with, another is asked for as soon as it has nothing else to send.
-func (c *Syncer) pull(ctx context.Context, height uint64, d bft.Hash) ([]byte, error) {
+// one of them is late with, another is asked for as soon as it has nothing else to send. It calls rare if all peers but f lack the batch.
+func (c *Syncer) pull(ctx context.Context, height uint64, d bft.Hash, rare func()) ([]byte, error) {
 	type answer struct {
 		peer bft.ID
 		data []byte
 		err  error
 	}
+	var failed, without bft.IDSet
 	hedge := pace.Hedge[pullSlot, answer]{
 		Changed: c.positions.Changed.Next,
 		Pick: func(except []pullSlot, pending int) (pullSlot, bool) {
-			return c.windows.acquire(c.positions.Having(height), except, pending > 0)
+			having := c.positions.Having(height)
+			if slices.ContainsFunc(having, func(id bft.ID) bool { return !without.Has(id) }) {
+				having = slices.DeleteFunc(having, without.Has)
+			}
+			return c.windows.acquire(having, except, pending > 0)
 		},
 		Turn: func(_ pullSlot, pending int) (turn, longest time.Duration) {
 			turn = c.conf.Batches.Turn() << min(pending, maxDoublings)
@@ -467,13 +472,15 @@ func (c *Syncer) pull(ctx context.Context, height uint64, d bft.Hash) ([]byte, e
 			return answer{slot.peer, data, err}
 		},
 	}
-	var failed, without bft.IDSet
 	for a := range hedge.Answers(ctx) {
 		if a.err == nil {
 			return a.data, nil
 		}
 		if errors.Is(peers.AsNotFound(a.err), store.ErrNotFound) {
 			without.Add(a.peer)
+		}
+		if without.Len() >= c.peers.Quorum.Wait()-1 {
+			rare()
 		}
 		if failed.Add(a.peer); slices.ContainsFunc(c.positions.Having(height), func(id bft.ID) bool { return !failed.Has(id) }) {
 			continue

@@ -5,13 +5,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"sync/atomic"
 	"time"
 
 	"golang.org/x/sync/errgroup"
 
-	"abad/batch"
 	"abad/bft"
 	"abad/internal/logstore"
 	"abad/internal/logsync"
@@ -27,7 +25,17 @@ const (
 	fillAuthor bft.ID = bft.MaxNodes + 1
 	// linksDue is how long after a start the first round waits for all peers. Any of them may be the only one with old values.
 	linksDue = 2 * time.Second
+	// rarePatience is how long the node waits for values that at most f peers have. Faulty ones could supply them as slowly as they like.
+	rarePatience = time.Minute
 )
+
+// ExpectValues records that a state transfer has ended, see [Syncer.Filling].
+func (c *Syncer) ExpectValues() error {
+	if skipped, err := logstore.Skipped(c.store); err != nil || len(skipped) == 0 {
+		return err
+	}
+	return c.store.SetMeta(fillingMeta, []byte{1})
+}
 
 // Open reads where the fetching of values stands. It must come before the pending batches are restored.
 func (c *Syncer) Open() error {
@@ -37,7 +45,12 @@ func (c *Syncer) Open() error {
 }
 
 // Filling reports whether the peers have yet to be asked for some values that a state transfer has skipped.
-func (c *Syncer) Filling() bool { return c.filling.Load() }
+func (c *Syncer) Filling() bool {
+	rare := c.rareSince.Load()
+	return c.filling.Load() && (rare == nil || time.Since(*rare) < rarePatience)
+}
+
+func (c *Syncer) foundRare() { c.rareSince.CompareAndSwap(nil, new(time.Now())) }
 
 // dropLeftovers deletes the batches that were fetched for blocks which have not got them all.
 func (c *Syncer) dropLeftovers() error {
@@ -80,14 +93,13 @@ func (c *Syncer) FillValues(ctx context.Context, retain logstore.Retention) erro
 
 // endRound records that the peers have been asked for all values, and have not supplied those of some blocks.
 func (c *Syncer) endRound(left logstore.Ranges) error {
-	if err := c.dropLeftovers(); err != nil || !c.Filling() {
+	if err := c.dropLeftovers(); err != nil || !c.filling.Load() {
 		return err
 	}
 	for _, gap := range left {
 		c.log.Warn("continuing without the values of some blocks, which are pruned", "first", gap.First, "last", gap.Last)
 	}
 	c.filling.Store(false)
-	c.head.Changed.Signal()
 	return c.store.DropMeta(fillingMeta)
 }
 
@@ -144,12 +156,6 @@ func (c *Syncer) lastBlocks(ctx context.Context, first, last uint64) (blocks []*
 
 // fillBlocks gives stored blocks their values. They are in descending order, and it returns how many of them it has got how many bytes for.
 func (c *Syncer) fillBlocks(ctx context.Context, blocks []*ledger.Block) (whole int, size int64, err error) {
-	if len(blocks) == 0 {
-		return 0, 0, nil
-	}
-	if err := c.storeSmallBatches(ctx, blocks); err != nil {
-		return 0, 0, err
-	}
 	if whole, err = c.pullMissing(ctx, blocks); err != nil || whole == 0 {
 		return 0, 0, err
 	}
@@ -177,51 +183,7 @@ func (c *Syncer) fillBlocks(ctx context.Context, blocks []*ledger.Block) (whole 
 	return whole, size, c.conf.FilledValues(filled[whole-1].Height, filled[0].Height)
 }
 
-// storeSmallBatches takes those that come with offers, which saves a request for each.
-func (c *Syncer) storeSmallBatches(ctx context.Context, blocks []*ledger.Block) error {
-	wanted := map[bft.Hash]bool{}
-	for _, b := range blocks {
-		for _, t := range b.Batches {
-			wanted[t.Digest] = true
-		}
-	}
-	from, last := blocks[len(blocks)-1].Header.Epoch, blocks[0].Header.Epoch
-	var stored []func() error
-	for asked := 0; from <= last && len(wanted) > 0 && asked < len(c.positions.Having(last)); {
-		peer, lacked := c.nextSupplier(last), len(wanted)
-		soon, cancel := context.WithTimeout(ctx, c.peers.Patience())
-		offer, _ := c.conf.Source().Offer(soon, peer, logsync.Request{From: from, Values: from}) // another peer is next
-		cancel()
-		for _, data := range offer.Batches {
-			if d := batch.Digest(data); wanted[d] {
-				delete(wanted, d)
-				stored = append(stored, c.store.QueueBatch(d, fillAuthor, data))
-			}
-		}
-		if len(wanted) == lacked {
-			c.supplier, asked = c.supplier+1, asked+1
-			continue
-		}
-		from += uint64(max(len(offer.Blocks), 1))
-	}
-	for _, await := range slices.Backward(stored) {
-		if err := await(); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// nextSupplier returns the peer to ask for offers: the same one, as long as it has batches to give.
-func (c *Syncer) nextSupplier(height uint64) bft.ID {
-	having := c.positions.Having(height)
-	if len(having) == 0 {
-		return c.peers.Self
-	}
-	return having[c.supplier%len(having)]
-}
-
-// pullMissing gets the remaining batches of blocks in descending order, and returns how many of these have all, up to the first that does not.
+// pullMissing gets the batches of blocks in descending order, and returns how many of these have all, up to the first that does not.
 func (c *Syncer) pullMissing(ctx context.Context, blocks []*ledger.Block) (whole int, err error) {
 	work, ctx := errgroup.WithContext(ctx)
 	work.SetLimit(fetchedAtOnce)
@@ -237,7 +199,7 @@ func (c *Syncer) pullMissing(ctx context.Context, blocks []*ledger.Block) (whole
 				if has, err := c.store.HasBatch(t.Digest); has || err != nil {
 					return err
 				}
-				data, err := c.pull(wanted, b.Header.Epoch, t.Digest)
+				data, err := c.pull(wanted, b.Header.Epoch, t.Digest, c.foundRare)
 				if errors.Is(err, errGone) || errors.Is(context.Cause(wanted), errGone) {
 					gone[i].Store(true)
 					giveUp(errGone)

@@ -3,43 +3,71 @@ package catchup
 import (
 	"bytes"
 	"context"
+	"errors"
 	"fmt"
 
 	"abad/bft"
 	"abad/internal/logstore"
 	"abad/internal/logsync"
 	"abad/internal/node/peers"
+	"abad/internal/pace"
 	"abad/ledger"
 )
 
-// The old blocks of a restored backup must be checked even if fewer than f+1 peers retain their headers, see [ErrScarce].
+// Some old blocks matter even if fewer than f+1 peers retain their headers (see [ErrScarce]): those of a restored backup, and those
+// that may have a value which the node had accepted.
 
-// TraceHash returns the hash of an old block. It follows the chain down from a block that f+1 peers have, so one copy of each
-// header is enough. The errors are those of [Syncer.Confirmed].
+// trace follows the chain of hashes down from a block, so one copy of each header is enough. It visits some of the blocks after a height,
+// and returns the next one to visit. The errors are those of [Syncer.Confirmed].
+func (c *Syncer) trace(ctx context.Context, from bft.Tip, after uint64, visit func(*ledger.Block)) (next bft.Tip, err error) {
+	r, next, size := peers.OlderRequest{First: after + 1, Last: from.Height}, from, 0
+	full := func() bool { return fullAnswer(r, int(from.Height-next.Height), size) }
+	answers := c.askOlder(ctx, r, func(_ olderAnswers, list []logsync.RawBlock) bool {
+		for _, raw := range list {
+			if b, err := ledger.DecodeBlock(raw.Block); err == nil && !full() && b.Hash() == next.Hash {
+				visit(b)
+				next, size = bft.Tip{Height: next.Height - 1, Hash: b.Header.Previous}, size+len(raw.Block)
+			}
+		}
+		return full()
+	})
+	if next == from || !full() && answers.dropped(c.peers.Quorum) { // or a faulty peer could give one header at a time
+		return next, answers.failure(c.peers.Quorum, next.Height)
+	}
+	return next, nil
+}
+
+// TraceHash returns the hash of an old block. The errors are those of [Syncer.Confirmed].
 func (c *Syncer) TraceHash(ctx context.Context, height uint64, progress func(at uint64)) (bft.Hash, error) {
-	at := max(c.positions.Credible().Certified, height)
-	top, err := c.Confirmed(ctx, at, at)
+	at := bft.Tip{Height: max(c.positions.Credible().Certified, height)}
+	top, err := c.Confirmed(ctx, at.Height, at.Height)
 	if err != nil {
 		return bft.Hash{}, err
 	}
-	hash := top[0].Hash()
-	for at > height {
-		progress(at)
-		r := peers.OlderRequest{First: height + 1, Last: at}
-		answers := c.askOlder(ctx, r, func(_ olderAnswers, list []logsync.RawBlock) bool {
-			size := 0
-			for _, raw := range list {
-				if b, err := ledger.DecodeBlock(raw.Block); err == nil && at > height && b.Hash() == hash {
-					at, hash, size = at-1, b.Header.Previous, size+len(raw.Block)
-				}
-			}
-			return fullAnswer(r, int(r.Last-at), size)
-		})
-		if at == r.Last {
-			return bft.Hash{}, answers.failure(c.peers.Quorum, at)
+	for at.Hash = top[0].Hash(); at.Height > height && err == nil; {
+		progress(at.Height)
+		at, err = c.trace(ctx, at, height, func(*ledger.Block) {})
+	}
+	return at.Hash, err
+}
+
+// VisitSkipped visits the blocks after a height whose headers the store lacks, and reports whether the peers had them all.
+func (c *Syncer) VisitSkipped(ctx context.Context, after uint64, visit func(*ledger.Block)) (all bool, err error) {
+	first, err := logstore.ReadBlock(c.store, c.store.FirstBlock())
+	for ; err != nil; first, err = logstore.ReadBlock(c.store, c.store.FirstBlock()) { // it was pruned meanwhile, or awaits its repair
+		if err := pace.Sleep(ctx, backfillRest); err != nil {
+			return false, err
 		}
 	}
-	return hash, nil
+	for at := (bft.Tip{Height: first.Header.Epoch - 1, Hash: first.Header.Previous}); at.Height > after; {
+		if at, err = c.trace(ctx, at, after, visit); errors.Is(err, ErrDropped) {
+			return false, ctx.Err()
+		}
+		if err := pace.Sleep(ctx, backfillRest); err != nil {
+			return false, err
+		}
+	}
+	return true, nil
 }
 
 // CompareLists compares the lists of batches in stored blocks with those of the peers, from one block down. A block passes if f+1

@@ -10,11 +10,12 @@ import (
 	"abad/bft"
 	"abad/internal/codec"
 	"abad/internal/logstore"
+	"abad/ledger"
 	"abad/store"
 )
 
 // A state transfer drops pending batches, because the blocks that it skips may have them. But clients may have a 202 for the values
-// in the node's own. So these are set aside first, and go into new batches afterwards.
+// in the node's own. So these are set aside first, and proposed again afterwards.
 
 // asidePrefix and a digest name the meta record of an [asideBatch].
 const asidePrefix = "aside/"
@@ -44,9 +45,8 @@ func SetAside(s *store.Store, height uint64) error {
 }
 
 // Resubmit proposes the values that were set aside. Those with a birth go at once: they could expire, and the log never takes them
-// twice. The others go unless a block has their batch. For that, skipped visits the batches of the blocks after a height whose headers
-// only peers have.
-func (p *Pool) Resubmit(ctx context.Context, skipped func(ctx context.Context, after uint64, visit func(bft.Hash)) error) error {
+// twice. The others go unless a block has their batch. For that, skipped is [catchup.Syncer.VisitSkipped].
+func (p *Pool) Resubmit(ctx context.Context, skipped func(ctx context.Context, after uint64, visit func(*ledger.Block)) (all bool, err error)) error {
 	s := p.conf.Store
 	aside, after, err := readAside(s)
 	if err != nil || len(aside) == 0 {
@@ -65,14 +65,24 @@ func (p *Pool) Resubmit(ctx context.Context, skipped func(ctx context.Context, a
 			unlogged[digest] = true
 		}
 	}
+	sure := false
 	if len(unlogged) > 0 {
-		if err := skipped(ctx, after, func(digest bft.Hash) { delete(unlogged, digest) }); err != nil {
+		sure, err = skipped(ctx, after, func(b *ledger.Block) {
+			for _, t := range b.Batches {
+				delete(unlogged, t.Digest)
+			}
+		})
+		if err != nil {
 			return err
 		}
 	}
 	for digest, data := range aside {
 		logged, err := s.InBlock(digest)
-		if err == nil && unlogged[digest] && !logged {
+		switch {
+		case err != nil, logged, !unlogged[digest]:
+		case sure: // peers may hold the same batch, and list it
+			err = p.reinstate(ctx, digest, data)
+		default: // a peer that remembers it would vouch for no header with it
 			_, err = p.resubmit(data, func(id batch.ValueID) bool { return !p.ids.hasBirth(id) })
 		}
 		if err != nil {
@@ -98,6 +108,19 @@ func readAside(s *store.Store) (aside map[bft.Hash][]byte, after uint64, err err
 		return err
 	})
 	return aside, after, err
+}
+
+// reinstate makes a batch pending again, as a start would.
+func (p *Pool) reinstate(ctx context.Context, digest bft.Hash, data []byte) error {
+	names, err := batch.Check(data)
+	if err != nil {
+		return err
+	}
+	if err := p.conf.Store.PutBatch(digest, ownBatches, data); err != nil {
+		return err
+	}
+	p.tracker.offer(digest)
+	return p.conf.Tell(ctx, ledger.Hold{Digest: digest, Author: p.peers.Self, Values: names, Sealed: countSealed(data)})
 }
 
 // resubmit puts some values of a batch into a new one, which is durable when it returns. It counts the other values.

@@ -3,6 +3,7 @@ package outcomes
 import (
 	"bytes"
 	"context"
+	"errors"
 	"slices"
 
 	"abad/coin"
@@ -10,6 +11,8 @@ import (
 	"abad/internal/codec"
 	"abad/internal/logstore"
 	"abad/internal/outcome"
+	"abad/internal/pace"
+	"abad/internal/retry"
 	"abad/store"
 )
 
@@ -122,6 +125,9 @@ func (u *upgraded) finishBook(ctx context.Context) error {
 	}
 	for height := book.Height() + 1; height <= last; height++ {
 		found, err := u.readProposals(height)
+		for errors.Is(err, logstore.ErrUnsure) && pace.Sleep(ctx, retry.Hold) == nil { // the values follow a state transfer
+			found, err = u.readProposals(height)
+		}
 		if ctx.Err() != nil {
 			return context.Cause(ctx)
 		}

@@ -291,6 +291,9 @@ func (t *Transfer) install(m mark) error {
 	if err := t.unpack(t.fetched); err != nil {
 		return fmt.Errorf("install the snapshot of block %d: %w", height, err)
 	}
+	if err := t.conf.CatchUp.ExpectValues(); err != nil {
+		return err
+	}
 	return t.settle(m.From)
 }
 
