@@ -66,8 +66,7 @@ func (m *Machine) second(s *Step, ep *epoch) {
 	for id := range m.cfg.Quorum.IDs() {
 		if sl := &ep.slots[id]; !m.replaying && !sl.held && !sl.hash.IsZero() &&
 			(id == m.cfg.Self || ep.acs.Slot(id).Backers >= m.cfg.Quorum.Amplify()) {
-			sl.held = true
-			m.call(s, ep, Entry{Kind: Held, Node: id, Hash: sl.hash})
+			m.echo(s, ep, id)
 		}
 	}
 }

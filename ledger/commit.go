@@ -134,12 +134,15 @@ func (m *Machine) append(s *Step, block *Block) {
 	m.extend(block)
 	milestone := block.Header.milestone(before) || ep.number == m.end.last
 	ep.cert.hash = m.hash
+	m.chargeBlock(ep, block)
+	m.nextTurn()
 	m.pool.drop(block.digests())
 	m.pool.changed = true
 	forgotten := ep.number > m.silent() && !ep.slots[m.cfg.Self].seen && slices.Contains(block.Header.Accepted, m.cfg.Self)
 	carried := m.memory.epochs[len(m.memory.epochs)-1].values[len(values):]
 	s.Emit(Committed{Block: block, Values: values, Carried: carried, Early: early, Milestone: milestone, Forgotten: forgotten})
 	m.combine(s, ep)
+	m.vouchDelayed(s)
 	if near := m.known(m.height + uint64(m.cfg.Epochs)); near != nil {
 		m.reached(s, near)
 	}

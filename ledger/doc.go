@@ -49,6 +49,12 @@
 // come a few at a time ([MaxSealedOrphans]). A batch that the driver has shelved is no orphan, and
 // opens no epoch. A stale one is never listed ([Hold]). Urgent batches come first in a header, then the node's other ones, then orphans.
 //
+// # Shares
+//
+// A flood must not fill the log's memory, or the values of others would wait until they expire. So a header lists only what fits into
+// its proposer's share of the memory, orphans included, and peers delay their echo of one that lists more. If the log cannot go on
+// without such a header, they give in ([Stalled]). share.go has the rule.
+//
 // # What a block contains
 //
 // A block is a function of the log and of the accepted headers. It takes the batches

@@ -216,13 +216,21 @@ func (m *Machine) wantAhead(s *Step, ep *epoch, proposer bft.ID, h Header) {
 	}
 }
 
-// vouch makes the call Held once no batch is missing. In a replay, the call comes from
-// the journal.
+// vouch makes the call Held once no batch is missing, and the header is within its proposer's share. In a replay, the
+// call comes from the journal.
 func (m *Machine) vouch(s *Step, ep *epoch, id bft.ID) {
-	sl := &ep.slots[id]
-	if m.replaying || sl.held || sl.hash.IsZero() || sl.unchecked != nil || sl.missing > 0 {
-		return
+	if !m.replaying && ep.slots[id].due() && !m.exceeds(id, ep) {
+		m.echo(s, ep, id)
 	}
+}
+
+// due reports whether this node has all that it needs to vouch for the header, and has not done so.
+func (sl *slot) due() bool {
+	return !sl.held && !sl.hash.IsZero() && sl.unchecked == nil && sl.missing <= 0
+}
+
+func (m *Machine) echo(s *Step, ep *epoch, id bft.ID) {
+	sl := &ep.slots[id]
 	sl.held = true
 	m.call(s, ep, Entry{Kind: Held, Node: id, Hash: sl.hash})
 }

@@ -108,6 +108,7 @@ func (m *Machine) Restore(block *Block, values []batch.Name, certified bool) err
 		return fmt.Errorf("%w: block %d does not follow block %d", ErrInput, h.Epoch, m.height)
 	}
 	m.remember(block, values)
+	defer m.nextTurn()
 	if _, last := m.cfg.Ended.At(h.Epoch); certified || last {
 		m.proved(h.Epoch)
 		m.extend(block)

@@ -48,7 +48,7 @@ type Config struct {
 }
 
 // In is an input of the driver: [Clock], [Hold], [Link], [Lags], [TimedOut], [MayOpen],
-// [Signed], [BadShares], [Certified], [Adopt], [Succeed], [Mute], [Join], [Grow], [Unshelve] or [Resume].
+// [Signed], [BadShares], [Certified], [Adopt], [Succeed], [Mute], [Join], [Grow], [Unshelve], [Stalled] or [Resume].
 type In interface{ in() }
 
 // Clock sets the time, in Unix milliseconds. It is used only in headers.
@@ -70,6 +70,9 @@ type Hold struct {
 	// Stale says that the batch may be in a block that the log has forgotten, so that peers may refuse to vouch for it. This
 	// node never lists it, and opens an epoch for it only if a peer lists it there.
 	Stale bool
+	// Inherited says that this node stands in as the author for a member of an earlier era. The batch takes nothing from the
+	// share of this node's clients.
+	Inherited bool
 }
 
 // Unshelve makes the shelved batches of an author ordinary ones.
@@ -208,6 +211,7 @@ type Machine struct {
 	opened  uint64   // the last epoch in which this node proposed
 	epochs  []*epoch // the epochs after certified, in order, of which anything is known
 	pool    pool
+	shares  shares
 
 	replaying bool // from New to Resume: calls come from the journal, and no rule applies
 }
@@ -228,9 +232,10 @@ func New(cfg Config) *Machine {
 			memory:   newMemory(cfg.Limits, uint64(cfg.Epochs)),
 			suspects: newSuspects(cfg.Quorum, uint64(cfg.Epochs), cfg.Rules),
 		},
-		muted: cfg.Ended.Last().Height,
-		end:   ending{names: make([]bft.Hash, cfg.Quorum.All()), epochs: make([]uint64, cfg.Quorum.All())},
-		pool:  newPool(),
+		muted:  cfg.Ended.Last().Height,
+		end:    ending{names: make([]bft.Hash, cfg.Quorum.All()), epochs: make([]uint64, cfg.Quorum.All())},
+		pool:   newPool(),
+		shares: shares{charges: make([][]charge, cfg.Quorum.All()), turnOpen: true},
 
 		replaying: true,
 	}
@@ -258,6 +263,8 @@ func (m *Machine) Input(in In) (Step, error) {
 		if ep := m.known(in.Epoch); ep != nil && in.Epoch > m.silent() {
 			m.call(&s, ep, Entry{Kind: Timeout})
 		}
+	case Stalled:
+		m.relent(&s, in.Epoch)
 	case MayOpen:
 		m.leaders, m.pool.changed = 0, true
 		if in.Follow {

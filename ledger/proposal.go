@@ -49,12 +49,15 @@ func (m *Machine) propose(epoch uint64) Header {
 	if m.isAhead(epoch) {
 		return h
 	}
-	room := MaxSealedOrphans
+	room, allowed := MaxSealedOrphans, m.allowance()
 	for _, b := range m.pool.waiting {
 		if b.sealed > 0 && b.author != m.cfg.Self && m.listed(m.cfg.Self, b.digest) {
 			room -= b.sealed
 		}
-		if b.urgent && !b.stale && len(h.Batches) < MaxListed && !m.listed(m.cfg.Self, b.digest) {
+		if b.account().own() && !b.stale && !m.listed(m.cfg.Self, b.digest) {
+			allowed.admit(b) // before any orphan, and oldest first
+		}
+		if b.urgent && !b.stale && len(h.Batches) < MaxListed && !m.listed(m.cfg.Self, b.digest) && allowed.admit(b) {
 			h.Batches = append(h.Batches, b.digest)
 		}
 	}
@@ -64,14 +67,31 @@ func (m *Machine) propose(epoch uint64) Header {
 		}
 		orphan := b.author != m.cfg.Self
 		ours := !orphan || m.orphaned(b) && m.adopts(b.author, epoch) && b.sealed <= max(room, 0)
-		if ours && !b.stale && !b.urgent && !m.listed(m.cfg.Self, b.digest) {
+		if ours && !b.stale && !b.urgent && !m.listed(m.cfg.Self, b.digest) && allowed.admit(b) {
 			if h.Batches = append(h.Batches, b.digest); orphan {
 				room -= b.sealed
 			}
 		}
 	}
 	slices.SortStableFunc(h.Batches, func(a, b bft.Hash) int { return m.pool.held[a].rank() - m.pool.held[b].rank() })
+	if m.hasTurn(m.cfg.Self, epoch) && len(h.Batches) < MaxListed {
+		if b := m.forTurn(allowed, room); b != nil {
+			h.Batches = append(h.Batches, b.digest)
+		}
+	}
 	return h
+}
+
+// forTurn returns the oldest batch that this node's allowance keeps out of a header, or nil. Own batches come first. sealed is
+// the room for sealed orphans.
+func (m *Machine) forTurn(allowed *allowance, sealed int) (first *held) {
+	for _, b := range m.pool.waiting {
+		ours := b.own && !b.stale || m.orphaned(b) && b.sealed <= max(sealed, 0)
+		if ours && (first == nil || b.account().own() && !first.account().own()) && !allowed.fits(b) && !m.listed(m.cfg.Self, b.digest) {
+			first = b
+		}
+	}
+	return first
 }
 
 // rank orders the batches of a header. A faulty node can make any number of orphans, so they come last.
@@ -191,6 +211,7 @@ func (m *Machine) link(in Link) {
 type pool struct {
 	held    map[bft.Hash]*held
 	waiting []*held // in order of arrival
+	values  int     // in these batches
 	awaited map[bft.Hash][]ref
 	changed bool // something has changed since open last looked for a reason
 }
@@ -203,7 +224,7 @@ type held struct {
 	sealed int
 	since  uint64 // the height when it arrived
 
-	shelved, urgent, stale bool // see [Hold]
+	shelved, urgent, stale, inherited bool // see [Hold]
 }
 
 // ref is a slot that waits for a batch.
@@ -245,6 +266,9 @@ func (p *pool) drop(digests []bft.Hash) {
 		return
 	}
 	for _, d := range digests {
+		if b := p.held[d]; b != nil {
+			p.values -= len(b.values)
+		}
 		delete(p.held, d)
 	}
 	p.waiting = slices.DeleteFunc(p.waiting, func(h *held) bool { return p.held[h.digest] != h })
@@ -272,8 +296,9 @@ func (m *Machine) hold(s *Step, in Hold) {
 		}
 		return
 	}
-	h := &held{digest: in.Digest, author: in.Author, values: in.Values, own: in.Author == m.cfg.Self, sealed: in.Sealed, since: m.height, shelved: in.Shelved, urgent: in.Urgent, stale: in.Stale}
+	h := &held{digest: in.Digest, author: in.Author, values: in.Values, own: in.Author == m.cfg.Self, sealed: in.Sealed, since: m.height, shelved: in.Shelved, urgent: in.Urgent, stale: in.Stale, inherited: in.Inherited}
 	m.pool.held[in.Digest] = h
+	m.pool.values += len(in.Values)
 	m.pool.waiting = append(m.pool.waiting, h)
 	m.pool.changed = true
 	refs := m.pool.awaited[in.Digest]

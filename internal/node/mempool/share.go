@@ -3,11 +3,14 @@ package mempool
 import (
 	"math"
 	"time"
+
+	"abad/internal/replica"
 )
 
 // share keeps a flood at this node from pushing the ids that others have accepted out of the log's memory. Each node sends
 // off at most its part of half the memory at a time. While the other half is full, it sends that much only once in the time for
 // which the log remembers everything. So a block has room for a node's accepted values, also if its header was left out a few times.
+// The ledger holds headers to the share as well, but peers would list a batch that was sent off earlier as an orphan.
 type share struct {
 	flying int       // values that are packed, and in no block
 	recent int       // values that were packed since then, while the memory was crowded
@@ -46,11 +49,10 @@ func (s *share) packed(e *expiry, own *ownBatch) {
 	s.recent += len(own.submitted)
 }
 
-// backlogged reports whether the log may forget an id before its turn comes, once so many more values wait here. That is so if
-// the log's memory is crowded, or if more values wait than this node's share: the others may have as many.
+// backlogged is [replica.Backlogged], once so many more values wait here.
 func (b *batcher) backlogged(more int) bool {
 	e := b.expiry.Load()
-	return e != nil && (e.newer.Crowded || b.waiting.Load()+int64(more) > int64(e.newer.Share))
+	return e != nil && replica.Backlogged(e.newer, int(b.waiting.Load())+more)
 }
 
 // rides reports whether so many more values would let those of clients evade the share, in a batch that a record makes urgent.

@@ -8,6 +8,7 @@ import (
 	"abad/bft"
 	"abad/internal/node/peers"
 	"abad/internal/pace"
+	"abad/internal/replica"
 	"abad/internal/retry"
 	"abad/ledger"
 )
@@ -92,30 +93,29 @@ func (t *treasurer) watchOverdrafts(ctx context.Context) {
 	}
 	var epoch uint64
 	if overdrawn.Len() > 0 {
-		_ = t.conf.Look(ctx, func(log *ledger.Machine) { epoch = lacksHeaders(log, t.peers.Quorum) }) // an error means that the node is stopping
+		_ = t.conf.Look(ctx, func(log *ledger.Machine) { epoch = replica.LacksHeaders(log, t.peers.Quorum) }) // an error means that the node is stopping
 	}
 	if epoch == 0 || epoch != t.waitsFor {
 		t.waitsFor, t.since = epoch, time.Now()
 	}
-	t.budget.setStalled(int(time.Since(t.since) / max(t.peers.Trips(stallTrips), MinStallTurn)))
+	t.budget.setStalled(int(time.Since(t.since) / t.stallTurn()))
 }
 
-// lacksHeaders returns the epoch of the next block if enough nodes have proposed in it, but too few of these headers
-// have got their votes. Otherwise it returns 0. Faulty nodes alone cannot open such an epoch.
-func lacksHeaders(log *ledger.Machine, q bft.Quorum) uint64 {
-	next, seen, delivered := log.Height()+1, 0, 0
-	for _, slot := range log.Slots(next) {
-		if slot.Seen || slot.Delivered {
-			seen++
+func (t *treasurer) stallTurn() time.Duration { return max(t.peers.Trips(stallTrips), MinStallTurn) }
+
+// reportStalls tells the ledger when an epoch has lacked headers for a whole turn.
+func (t *treasurer) reportStalls(ctx context.Context) {
+	var before uint64
+	for pace.Sleep(ctx, t.stallTurn()) == nil {
+		var epoch uint64
+		if t.conf.Look(ctx, func(log *ledger.Machine) { epoch = replica.LacksHeaders(log, t.peers.Quorum) }) != nil {
+			return
 		}
-		if slot.Delivered {
-			delivered++
+		if epoch != 0 && epoch == before {
+			_ = t.conf.Tell(ctx, ledger.Stalled{Epoch: epoch}) // an error means that the node is stopping
 		}
+		before = epoch
 	}
-	if seen < q.Wait() || delivered >= q.Wait() {
-		return 0
-	}
-	return next
 }
 
 func (t *treasurer) logRefusals() {

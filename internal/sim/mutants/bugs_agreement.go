@@ -124,6 +124,6 @@ var thresholdBugs = []Bug{
 	},
 	{
 		Name: "echo-unheld", Says: "ECHO does not wait for the batches that the header lists",
-		Patches: patch("ledger/epoch.go", " || sl.missing > 0", ""),
+		Patches: patch("ledger/epoch.go", " && sl.missing <= 0", ""),
 	},
 }

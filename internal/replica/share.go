@@ -1,0 +1,30 @@
+package replica
+
+import (
+	"abad/bft"
+	"abad/ledger"
+)
+
+// Backlogged reports whether the log may forget an id before its turn comes, while so many values wait at a node. That is so if
+// the log's memory is crowded, or if more values wait than the node's share: the others may have as many. The node gives no 202 then.
+func Backlogged(newer ledger.Newer, waiting int) bool {
+	return newer.Crowded || max(waiting, newer.Own) > newer.Share
+}
+
+// LacksHeaders returns the epoch of the next block if enough nodes have proposed in it, but too few of these headers
+// have got their votes. Otherwise it returns 0. Faulty nodes alone cannot open such an epoch.
+func LacksHeaders(log *ledger.Machine, q bft.Quorum) uint64 {
+	next, seen, delivered := log.Height()+1, 0, 0
+	for _, slot := range log.Slots(next) {
+		if slot.Seen || slot.Delivered {
+			seen++
+		}
+		if slot.Delivered {
+			delivered++
+		}
+	}
+	if seen < q.Wait() || delivered >= q.Wait() {
+		return 0
+	}
+	return next
+}
