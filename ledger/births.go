@@ -75,7 +75,7 @@ type Newer struct {
 	Blocks uint64        // how many it has, or can have
 	Values int           // how many it can have
 	Share  int           // a node's part of these, at least 1
-	Own    int           // how many values of this node wait for a block, also from before a restart
+	Used   int           // how much of this node's share is spoken for, also by batches from before a restart
 	Span   time.Duration // for how long the log remembers everything
 	After  uint64        // times up to this one are older
 	// Crowded says that more values than that are too recent to be forgotten. So blocks may postpone batches.
@@ -89,15 +89,11 @@ func (m *Machine) Newer() Newer {
 		return len(mem.epochs)-i <= mem.limits.Blocks/2 && mem.counted(i) <= mem.limits.Values/2
 	})
 	newer := Newer{Blocks: uint64(mem.limits.Blocks / 2), Values: mem.limits.Values / 2}
-	newer.Share, newer.Span = m.share(), time.Duration(mem.limits.Span)*time.Millisecond
+	newer.Share, newer.Span = max(1, newer.Values/m.cfg.Quorum.All()), time.Duration(mem.limits.Span)*time.Millisecond
 	if newer.Crowded = mem.crowded(); older > 0 {
 		newer.Blocks, newer.After = uint64(len(mem.epochs)-older), mem.epochs[older-1].wall+mem.limits.Skew
 	}
-	for _, b := range m.pool.waiting {
-		if b.account().own() && !b.stale {
-			newer.Own += len(b.values)
-		}
-	}
+	newer.Used = m.usedShare()
 	return newer
 }
 

@@ -232,11 +232,11 @@ func New(cfg Config) *Machine {
 			memory:   newMemory(cfg.Limits, uint64(cfg.Epochs)),
 			suspects: newSuspects(cfg.Quorum, uint64(cfg.Epochs), cfg.Rules),
 		},
-		muted:  cfg.Ended.Last().Height,
-		end:    ending{names: make([]bft.Hash, cfg.Quorum.All()), epochs: make([]uint64, cfg.Quorum.All())},
-		pool:   newPool(),
-		shares: shares{charges: make([][]charge, cfg.Quorum.All()), turnOpen: true},
+		muted: cfg.Ended.Last().Height,
+		end:   ending{names: make([]bft.Hash, cfg.Quorum.All()), epochs: make([]uint64, cfg.Quorum.All())},
+		pool:  newPool(),
 
+		shares:    shares{charges: make([][]charge, cfg.Quorum.All()), turnOpen: true},
 		replaying: true,
 	}
 }

@@ -87,7 +87,8 @@ func (m *Machine) propose(epoch uint64) Header {
 func (m *Machine) forTurn(allowed *allowance, sealed int) (first *held) {
 	for _, b := range m.pool.waiting {
 		ours := b.own && !b.stale || m.orphaned(b) && b.sealed <= max(sealed, 0)
-		if ours && (first == nil || b.account().own() && !first.account().own()) && !allowed.fits(b) && !m.listed(m.cfg.Self, b.digest) {
+		keptOut := !allowed.fits(b) || !allowed.admitted[b] && m.height > b.since+OrphanAge+PresentAge // it has missed an epoch for orphans
+		if ours && keptOut && (first == nil || b.account().own() && !first.account().own()) && !m.listed(m.cfg.Self, b.digest) {
 			first = b
 		}
 	}

@@ -1,6 +1,7 @@
 package ledger
 
 import (
+	"cmp"
 	"iter"
 	"math"
 	"slices"
@@ -38,12 +39,12 @@ type charge struct {
 	values  int
 }
 
-// share returns a member's part of half the memory, in values.
-func (m *Machine) share() int { return max(1, m.cfg.Limits.Values/2/m.cfg.Quorum.All()) }
+// share returns a member's part of half the memory, in values. A memory that is too small to divide holds nobody back.
+func (m *Machine) share() int { return cmp.Or(m.cfg.Limits.Values/2/m.cfg.Quorum.All(), MaxValues) }
 
 // slack is the room beside a share, for orphans and urgent batches. It is small because a faulty member can nearly double its limit:
 // it shows each header only to as many peers as must echo it.
-func (m *Machine) slack() int { return (m.share() + 3) / 4 }
+func (m *Machine) slack() int { return m.share() / 4 }
 
 func (m *Machine) maxLoad() int { return m.share() + m.slack() }
 
@@ -192,6 +193,22 @@ func (m *Machine) relent(s *Step, epoch uint64) {
 		m.shares.charges[lightest] = nil
 		m.echo(s, ep, lightest)
 	}
+}
+
+// usedShare returns how many values of this node wait, plus what the orphans in its headers take beyond the slack.
+func (m *Machine) usedShare() int {
+	own, orphans := 0, 0
+	for _, b := range m.pool.waiting {
+		if b.account().own() && !b.stale {
+			own += len(b.values)
+		}
+	}
+	for b := range m.underWay(m.cfg.Self, nil) {
+		if !b.account().own() {
+			orphans += len(b.values)
+		}
+	}
+	return own + max(0, orphans-m.slack())
 }
 
 // account is a part of this node's load: the orphans of the author with that number, or one of the constants.

@@ -153,8 +153,16 @@ func TestAHeaderLeavesRoomForOthers(t *testing.T) {
 	if len(got) != len(want) || slices.ContainsFunc(want, func(d bft.Hash) bool { return !slices.Contains(got, d) }) {
 		t.Errorf("the header lists %v, want %v", got, want)
 	}
-	if own := l.Newer().Own; own != 44 {
+	if own := l.Newer().Used; own != 44 {
 		t.Errorf("%d own values wait, want 44", own)
+	}
+}
+
+func TestOrphansBeyondTheSlackUseTheShare(t *testing.T) {
+	l := newLone(t, 4)
+	l.proposed(l.epoch(1), Header{Batches: []bft.Hash{l.of(0, 1), l.of(3, 15)}})
+	if used := l.Newer().Used; used != 6 {
+		t.Errorf("%d values of the share are used, want 6", used)
 	}
 }
 

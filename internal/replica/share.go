@@ -8,7 +8,7 @@ import (
 // Backlogged reports whether the log may forget an id before its turn comes, while so many values wait at a node. That is so if
 // the log's memory is crowded, or if more values wait than the node's share: the others may have as many. The node gives no 202 then.
 func Backlogged(newer ledger.Newer, waiting int) bool {
-	return newer.Crowded || max(waiting, newer.Own) > newer.Share
+	return newer.Crowded || max(waiting, newer.Used) > newer.Share
 }
 
 // LacksHeaders returns the epoch of the next block if enough nodes have proposed in it, but too few of these headers
