@@ -14,14 +14,16 @@ import (
 
 // bundle is a batch in the simulation. No protocol needs its bytes.
 type bundle struct {
-	made      uint64 // when its values were submitted
-	skippedBy uint64 // the first block for which they were too early; 0: none
-	since     uint64 // the height of the log when its author's replica got it
-	held      bool   // whether that has happened
-	digest    bft.Hash
-	author    bft.ID
-	values    []batch.Name
-	hidden    []bool // nodes to which the faulty author does not give it
+	made       uint64 // when its values were submitted
+	skippedBy  uint64 // the first block for which they were too early; 0: none
+	since      uint64 // the height of the log when its author's replica got it
+	held       bool   // whether that has happened
+	unlisted   uint64 // the first epoch in which its author had not proposed then
+	backlogged bool   // its values got no 202, because of a flood
+	digest     bft.Hash
+	author     bft.ID
+	values     []batch.Name
+	hidden     []bool // nodes to which the faulty author does not give it
 }
 
 // submit makes a batch at a random node that is up. It holds new values, and sometimes
@@ -32,6 +34,10 @@ func (w *world) submit() {
 		n := w.nodes[(at+i)%w.n]
 		if n.r == nil || !n.begun || !n.stays() || n.liar != nil && n.liar.mute {
 			continue
+		}
+		if n.liar != nil && n.liar.floods {
+			n.liar.floods = false
+			n.flood()
 		}
 		w.submitAt(n)
 		return
@@ -56,8 +62,7 @@ func (w *world) submitLast() bool {
 	at := w.dice.below(w.n)
 	for i := range w.n {
 		if n := w.nodes[(at+i)%w.n]; n.correct() && n.stays() && n.begun {
-			w.submitAt(n, w.newValue(n.birth()))
-			w.client.last = len(w.batches)
+			w.client.last = w.submitAt(n, w.newValue(n.birth())) + 1
 			return true
 		}
 	}
@@ -68,13 +73,21 @@ func (w *world) submitLast() bool {
 // were open.
 const maxTries = 8
 
-// submitAt submits values at a node, and returns the number of their batch.
+// submitAt submits values at a node, and returns the number of their first batch. As in the daemon, a batch has at most a share.
 func (w *world) submitAt(n *node, values ...batch.Name) int {
 	for range 1 + w.dice.below(3) {
 		values = append(values, w.value(n))
 	}
+	var numbers []int
+	for some := range slices.Chunk(values, n.mostInBatch()) {
+		numbers = append(numbers, w.submitBatch(n, some))
+	}
+	return numbers[0]
+}
+
+func (w *world) submitBatch(n *node, values []batch.Name) int {
 	if w.pool.timed && len(n.open) > 0 && w.batches[n.open[0]].skippedBy == 0 { // an epoch takes all values that wait, and time would show it if it did not
-		if open := &w.batches[n.open[0]]; w.plan.fast == 0 || w.plan.fitsBesideCarried(len(open.values)+len(values)) {
+		if open := &w.batches[n.open[0]]; n.mayPack(len(open.values) + len(values)) {
 			open.values = append(open.values, values...)
 			return n.open[0]
 		}
@@ -177,7 +190,7 @@ func (n *node) batch(number int) replica.Batch {
 func (n *node) holdOf(number int) ledger.Hold {
 	b := &n.w.batches[number]
 	urgent := b.author == n.id && slices.ContainsFunc(b.values, func(v batch.Name) bool { return n.w.payloads[v] != nil })
-	return ledger.Hold{Digest: b.digest, Author: n.author(number), Values: b.values, Urgent: urgent}
+	return ledger.Hold{Digest: b.digest, Author: n.author(number), Values: b.values, Urgent: urgent, Inherited: n.place(b.author) < 0}
 }
 
 // author returns the place of a batch's author. If that was a member once, this node is the author.
@@ -297,6 +310,8 @@ func (n *node) holdBatch(number int) {
 func (n *node) held(number int) {
 	if b := &n.w.batches[number]; b.author == n.id && !b.held {
 		b.since, b.held = max(n.m.Height(), uint64(len(n.w.facts.log))), true
+		b.unlisted = slices.Max(append(n.m.Open(), n.m.Joined())) + 1
+		b.backlogged = n.backlogged(number)
 	}
 }
 

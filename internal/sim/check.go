@@ -84,6 +84,7 @@ type slotFacts struct {
 	ready    bft.Hash   // the header for which a correct node sent READY
 	named    bft.Hash   // the header that a correct node last proposed or echoed; faulty nodes use it
 	clock    uint64     // in the header of a correct proposer
+	batches  []bft.Hash // in that header
 	ahead    bool       // see noteAhead
 	rejected bool       // a correct node has input 0
 	gaveUp   bft.IDSet  // the correct nodes that have echoed nothing

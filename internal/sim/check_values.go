@@ -88,49 +88,27 @@ func (w *world) leftOut(v batch.Name, b *bundle, next logged, horizon uint64) {
 	}
 }
 
-// inTouch reports whether the author of a batch has had its turn since it took the values. A value is lost only if "that node
-// is cut off until the value's id has expired". Its headers for the next K epochs may have been made already, and it lists a
-// batch again only when the last header with it is out, up to K epochs later. So K headers in a row are a turn. A node that is
-// cut off gets none, and neither does an id that has too few blocks left for a 202.
+// inTouch reports whether the author of a batch has accepted a value, and has had its turn since. Such a value is lost only if "that
+// node is cut off until the value's id has expired". A turn is one header in a block, made after the node took the value. But a node
+// lists a batch again only when it knows that the last header with it is out, which can take K epochs.
+//
+// A node accepts a value, with a 202, only "while few enough values wait ahead of this one".
 func (f *facts) inTouch(b *bundle) bool {
-	if author := f.w.nodes[b.author]; !b.held || !author.correct() || author.emptied {
+	if author := f.w.nodes[b.author]; !b.held || b.backlogged || !author.correct() || author.emptied {
 		return false
 	}
-	row := 0
-	for h := b.since + 2; h <= uint64(len(f.log)); h++ {
-		if row++; !f.log[h-1].headers.Has(b.author) || f.crowded(int(h), len(b.values)) {
-			row = 0
-		}
-		if row >= f.w.plan.window {
+	due := b.unlisted
+	for h := b.unlisted; h <= uint64(len(f.log)); h++ {
+		place := slices.Index(f.w.eraOf(h).members, b.author)
+		lists := place >= 0 && slices.Contains(f.slot(h, bft.ID(place)).batches, b.digest)
+		if h > b.since && f.log[h-1].headers.Has(b.author) && (lists || h >= due) {
 			return true
+		}
+		if lists {
+			due = h + uint64(f.w.plan.window)
 		}
 	}
 	return false
-}
-
-// crowded reports whether a block may have had no room for so many more values, because the log must remember those of
-// the K blocks before a full one that is older than the span. Such a block postpones a batch, and its values can expire
-// meanwhile. No guarantee allows for that, see "Known gap" in README.md.
-func (f *facts) crowded(height, values int) bool {
-	limits := f.w.plan.limits
-	if limits.Values == 0 {
-		return false
-	}
-	settled, age := height, uint64(0)
-	for settled > 1 && (age < cmp.Or(limits.Span, ledger.MemorySpan) || !f.log[settled-1].full) {
-		settled--
-		age += max(f.log[settled].wall, f.log[settled-1].wall+1) - f.log[settled-1].wall
-	}
-	for _, block := range f.log[max(0, settled-f.w.plan.window) : height-1] {
-		values += len(block.values)
-	}
-	for _, digest := range f.log[height-1].batches {
-		values += len(f.w.batches[f.w.numbers[digest]].values)
-	}
-	if f.log[height-1].rules == 1 {
-		values += limits.Values / 2 // carried names
-	}
-	return values > limits.Values
 }
 
 // overdue reports whether a block with these rules may take a value's id for expired. Under rules 2 the log must have

@@ -94,7 +94,7 @@ func (w *world) saidBroadcast(n *node, msg *ledger.Msg, sl *slotFacts) {
 		sl.proposed = append(sl.proposed[:0], h)
 		sl.named = h
 		if header, err := ledger.DecodeHeader(m.RBC.Payload); err == nil {
-			sl.clock = header.Time
+			sl.clock, sl.batches = header.Time, header.Batches
 		}
 	case rbc.Echo:
 		sl.named = m.RBC.Hash

@@ -29,6 +29,7 @@ type liar struct {
 	quits   bool                    // falls silent when the adversary gives in
 	hides   bool                    // gives its batches to few nodes
 	steals  bool                    // makes batches of other clients' values, and of different values with the same ids
+	floods  bool                    // it is yet to make more values than the log remembers
 	clock   func(now uint64) uint64 // nil: correct
 	shunned bft.ID                  // whose headers it ignores
 	trusted bft.ID                  // who alone gets its signatures, if secret is set
@@ -78,6 +79,9 @@ func newLiar(n *node, names []string) *liar {
 	first := w.dice.below(w.n)
 	for i := range w.plan.quorum.Amplify() {
 		l.chosen[(first+i)%w.n] = true
+	}
+	if l.floods = w.plan.limits.Values >= 2*w.plan.quorum.All() && w.dice.flip(); l.floods {
+		l.does = append(l.does, &flood)
 	}
 	for _, name := range names {
 		for i := range behaviours {

@@ -252,7 +252,7 @@ func (w *world) safety() {
 			w.deliver(e)
 			continue
 		}
-		if w.disturb(true) {
+		if w.disturb(true) || w.waitLong() {
 			continue
 		}
 		if w.client.tallest >= uint64(w.plan.epochs) || w.client.stalls > 3*w.plan.epochs {
@@ -272,7 +272,7 @@ func (w *world) liveness() {
 	budget := w.step + w.pool.size*4 + (w.plan.epochs+16+w.plan.eras*2*w.plan.window)*w.epochEvents()*4
 	for w.failure == nil {
 		e, ok := w.pool.take(w.dice)
-		if !ok && (w.askResults() || w.submitLast()) {
+		if !ok && (w.waitLong() || w.askResults() || w.submitLast()) {
 			continue
 		}
 		if !ok {

@@ -20,6 +20,11 @@ var ledgerBugs = []Bug{
 		Patches: patch("ledger/ledger.go", "if set.Epoch > m.reach() {", "if set.Epoch > m.reach()+64 {"),
 	},
 	{
+		Name: "no-share", Says: "a node echoes headers that exceed their proposer's share of the log's memory", Seeds: 5000,
+		Patches: patch("ledger/epoch.go", " && !m.exceeds(id, ep)", ""),
+		Plan:    `^4 nodes, 1 faulty.*a memory`,
+	},
+	{
 		Name: "values-twice", Says: "one node does not skip the values that the log has",
 		Patches: patch(commitFile, "m.memory.admit(names, t.skip)", "m.memory.admit(names, func(i int) { if m.cfg.Self != 0 { t.skip(i) } })"),
 	},
