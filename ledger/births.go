@@ -78,7 +78,7 @@ type Newer struct {
 	Used   int           // how much of this node's share is spoken for, also by batches from before a restart
 	Span   time.Duration // for how long the log remembers everything
 	After  uint64        // times up to this one are older
-	// Crowded says that more values than that are too recent to be forgotten. So blocks may postpone batches.
+	// Crowded says that at least Values are too recent to be forgotten. So blocks may postpone batches.
 	Crowded bool
 }
 
@@ -90,7 +90,7 @@ func (m *Machine) Newer() Newer {
 	})
 	newer := Newer{Blocks: uint64(mem.limits.Blocks / 2), Values: mem.limits.Values / 2}
 	newer.Share, newer.Span = max(1, newer.Values/m.cfg.Quorum.All()), time.Duration(mem.limits.Span)*time.Millisecond
-	if newer.Crowded = mem.crowded(); older > 0 {
+	if newer.Crowded = mem.young() >= max(1, newer.Values); older > 0 {
 		newer.Blocks, newer.After = uint64(len(mem.epochs)-older), mem.epochs[older-1].wall+mem.limits.Skew
 	}
 	newer.Used = m.usedShare()

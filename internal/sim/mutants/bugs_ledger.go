@@ -46,7 +46,7 @@ var ledgerBugs = []Bug{
 	},
 	{
 		Name: "no-orphans", Says: "nobody lists a slow or dead author's batches",
-		Patches: patch(proposalFile, "!orphan || m.orphaned(b)", "!orphan || false"),
+		Patches: patch(proposalFile, "m.height >= b.since+OrphanAge\n", "false\n"),
 	},
 	{
 		Name: "listed-late", Says: "a node lists its own batches 16 blocks late, when their values may have expired",
