@@ -67,10 +67,11 @@ func TestAnAcceptedValueDoesNotExpireAtOnce(t *testing.T) {
 func TestNoPromiseBehindALongQueue(t *testing.T) {
 	tier.Slow(t)
 	inBubble(t, func(t *testing.T) {
-		c := newCluster(t, 4)
-		s := scene{c, c.network, time.Millisecond}
+		const delay = 10 * time.Millisecond
+		c := newClusterWithDelay(t, 4, delay)
+		s := scene{c, c.network, delay}
 		for i := range s.confs {
-			s.confs[i].Epochs, s.confs[i].hooks.limits = 2, ledger.Limits{Blocks: 1000, Values: 80, Span: 100}
+			s.confs[i].Epochs, s.confs[i].hooks.limits = 2, ledger.Limits{Blocks: 1000, Values: 80, Span: 1000} // longer than it takes to reconnect
 		}
 		s.startAll()
 		s.submitEach(0, 0, 3)
@@ -105,7 +106,13 @@ func TestNoPromiseBehindALongQueue(t *testing.T) {
 		// The log has just taken a burst, so the next batch may have to wait.
 		var ticket *mempool.Ticket
 		var err error
-		time.Sleep(time.Second)
+		time.Sleep(10 * time.Second)
+		for range 3 { // the last K blocks count too, so let them have only a repeat
+			if ticket, err = s.nodes[1].Mempool.Enqueue(time.Now(), timeless(999)); err != nil || expired(ticket) {
+				t.Fatalf("a single value is not taken: %v", err)
+			}
+		}
+		time.Sleep(10 * time.Second)
 		for i := range 50 {
 			if ticket, err = s.nodes[1].Mempool.Enqueue(time.Now(), timeless(1000+i)); err != nil {
 				t.Fatal(err)

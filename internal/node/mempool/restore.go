@@ -26,7 +26,8 @@ func (p *Pool) Restore(hold func(ledger.In)) error {
 			return err
 		}
 		stale := logged || b.Author != ownBatches && p.intake.stamp.mayBeForgotten(data)
-		if b.Author == ownBatches {
+		own := b.Author == ownBatches
+		if own {
 			p.restored = append(p.restored, b.Digest)
 		}
 		if !p.peers.Quorum.Valid(b.Author) { // it is ownBatches, or was a member once
@@ -39,7 +40,7 @@ func (p *Pool) Restore(hold func(ledger.In)) error {
 		}
 		p.intake.charge(b.Digest, pendingBatch{account: account{id: b.Author}, size: int64(b.Size), sealed: sealed, listed: true}) // as far as is known
 		urgent := b.Author == self && logstore.HasAny(data, outcome.May)
-		hold(ledger.Hold{Digest: b.Digest, Author: b.Author, Values: names, Sealed: sealed, Urgent: urgent, Stale: stale})
+		hold(ledger.Hold{Digest: b.Digest, Author: b.Author, Values: names, Sealed: sealed, Urgent: urgent, Stale: stale, Inherited: !own && b.Author == self})
 	}
 	return nil
 }
