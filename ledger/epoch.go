@@ -155,6 +155,9 @@ func (m *Machine) absorb(s *Step, ep *epoch, out acs.Out) {
 	case acs.Decided:
 		sl := &ep.slots[out.Slot]
 		sl.decided, sl.accepted = true, out.Accepted
+		if m.cfg.Rules < 3 { // peers may need a delayed echo to decide as well
+			m.vouch(s, ep, out.Slot)
+		}
 	case acs.Delivered:
 		// f+1 correct nodes have vouched for it, so it is well formed.
 		sl := &ep.slots[out.Slot]

@@ -120,7 +120,7 @@ func (m *Machine) load(id bft.ID, ep *epoch) int {
 
 // exceeds reports whether a header takes a peer beyond the limit.
 func (m *Machine) exceeds(id bft.ID, ep *epoch) bool {
-	if id == m.cfg.Self || ep.number <= m.height || len(m.counting(id, ep)) == 0 {
+	if id == m.cfg.Self || ep.number <= m.height || ep.slots[id].decided || len(m.counting(id, ep)) == 0 {
 		return false
 	}
 	return m.charged(id)+m.pool.values > m.maxLoad() && m.load(id, ep) > m.maxLoad() // the first test only saves time
