@@ -240,6 +240,7 @@ type allowance struct {
 	used     map[account]int
 	left     int // up to the limit
 	orphans  int // how much of that they may have
+	borrowed int // how much of their room is beyond the slack
 	admitted map[*held]bool
 	blocked  bool // a batch of clients has to wait, and later ones must not overtake it
 }
@@ -248,6 +249,7 @@ type allowance struct {
 func (m *Machine) allowance() *allowance {
 	a := &allowance{share: m.share(), used: map[account]int{}, left: m.maxLoad(), admitted: map[*held]bool{}}
 	a.orphans = max(m.slack(), m.share()-m.memory.young()/m.cfg.Quorum.All())
+	a.borrowed = a.orphans - m.slack()
 	for _, c := range m.shares.charges[m.cfg.Self] {
 		a.count(c.account, c.values)
 	}
@@ -291,6 +293,7 @@ func (a *allowance) admit(b *held) bool {
 		a.count(b.account(), len(b.values))
 	case b.account() == ofClients && len(b.values) <= a.share: // a larger one waits for a turn
 		a.blocked = true
+		a.orphans, a.borrowed = a.orphans-a.borrowed, 0 // or new orphans would keep taking the room that it waits for
 	}
 	return a.admitted[b]
 }
