@@ -4,6 +4,8 @@ import (
 	"slices"
 	"testing"
 
+	"abad/aba"
+	"abad/acs"
 	"abad/batch"
 	"abad/bft"
 	"abad/internal/tier"
@@ -186,6 +188,91 @@ func TestCorrectHeadersStayWithinTheirShares(t *testing.T) {
 		w.RunSome(1_000_000)
 		if got := len(w.check()); got != made {
 			t.Errorf("version %d: the log has %d of %d values", rules, got, made)
+		}
+	}
+}
+
+// opens has the node propose in the next epoch, and returns what it lists.
+func (l lone) opens() []bft.Hash {
+	next := max(l.opened, l.height) + 1
+	h := l.propose(next)
+	l.proposed(l.epoch(next), h)
+	return h.Batches
+}
+
+// commitsOwn gives the node the next block, with what the node has listed for it and some more.
+func (l lone) commitsOwn(time uint64, more ...bft.Hash) {
+	l.block(time, slices.Concat(l.known(l.height + 1).slots[0].header.Batches, more)...)
+}
+
+// Several epochs are open, so some orphans of a steady supply are always under way.
+func TestOrphansGiveBackTheShareThatClientsNeed(t *testing.T) {
+	const n, open = 31, 8
+	l := newLone(t, n)
+	l.up = bft.IDSet{}
+	for range open {
+		l.opens()
+	}
+	next := func() []bft.Hash {
+		l.of(3, 2)
+		l.commitsOwn(l.time + MemorySpan)
+		return l.opens()
+	}
+	for range 2 * open {
+		next()
+	}
+	own, waited := l.of(0, l.share()), 0
+	for ; !slices.Contains(next(), own) && waited < 1000; waited++ {
+	}
+	if waited > open {
+		t.Errorf("a batch within the share has waited for %d blocks", waited)
+	}
+}
+
+// A node that has decided sees no stall. But under versions 0 to 2 its peers may still need its echo to decide.
+func TestADecidedSlotGetsItsDelayedEcho(t *testing.T) {
+	l := newLone(t, 4)
+	l.w.under(2)
+	l.sees(false, 1, 1, l.of(1, 51))
+	for _, from := range []bft.ID{2, 3} {
+		l.Handle(from, Msg{Epoch: 1, ACS: acs.Msg{Slot: 1, ABA: aba.Msg{Kind: aba.Decide, Values: aba.Zero}}})
+	}
+	if !l.known(1).slots[1].out() {
+		t.Fatal("the slot is not decided")
+	}
+	if !l.vouched(1, 1) {
+		t.Error("the header never gets its echo")
+	}
+}
+
+// Node 1 is so far away that its headers are always left out. Node 3 floods the log, with headers that all get their echoes.
+func TestAFloodDoesNotExpireADistantBatch(t *testing.T) {
+	const n, blockTime = 7, 50
+	l := newLone(t, n)
+	l.up = bft.IDSet{}
+	next := func() []bft.Hash {
+		listed := l.opens()
+		var flood []bft.Hash
+		if room := l.maxLoad() - l.charged(3); room > 0 {
+			flood = append(flood, l.of(3, room))
+		}
+		l.sees(true, 3, l.height+1, flood...)
+		l.commitsOwn(l.time+blockTime, flood...)
+		return listed
+	}
+	for range 5 {
+		next()
+	}
+	if l.Newer().Crowded {
+		t.Fatal("node 1 would give no 202")
+	}
+	distant, born := l.of(1, max(1, l.share()/16)), batch.FirstHeight+l.height // the largest batch of a daemon
+	for !slices.Contains(next(), distant) {
+		if l.height%DefaultEpochs == 0 && l.shares.turnOpen {
+			return // another node may list it
+		}
+		if l.ExpiredHeights().Has(born) {
+			t.Fatalf("the batch has expired in block %d, and no node could list it", l.height)
 		}
 	}
 }

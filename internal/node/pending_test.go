@@ -96,8 +96,9 @@ func TestABatchInTwoBlocksOutlivesTheFirst(t *testing.T) {
 func TestAcceptedValuesOutliveATransfer(t *testing.T) {
 	tier.Slow(t)
 	for name, forgetful := range map[string][]int{
-		"one peer has the headers": {1, 3},
-		"nobody has the headers":   {0, 1, 2, 3},
+		"the peers have the headers": {3},
+		"one peer has the headers":   {1, 3},
+		"nobody has the headers":     {0, 1, 2, 3},
 	} {
 		t.Run(name, func(t *testing.T) {
 			inBubble(t, func(t *testing.T) {

@@ -125,15 +125,7 @@ func (r *Replica) echoed(now time.Time, id bft.ID, epoch uint64) {
 	}
 }
 
-// nextCheck returns the time of the next check; zero if there is none.
-func (l *lateness) nextCheck() time.Time {
-	if len(l.checks) == 0 {
-		return time.Time{}
-	}
-	return l.checks[0].at
-}
-
-// checkEpochs makes the checks that are due.
+// checkEpochs makes the checks that are due. They need no timer: a slot stays as it is until the next message or timeout.
 func (r *Replica) checkEpochs(now time.Time) {
 	for l := &r.lateness; len(l.checks) > 0 && !now.Before(l.checks[0].at); l.checks = slices.Delete(l.checks, 0, 1) {
 		r.checkEpoch(l.checks[0].epoch)

@@ -219,7 +219,7 @@ func (r *Replica) nextWake(now time.Time) (at time.Time) {
 	if !r.pacer.follow.IsZero() {
 		rest = r.pacer.follow
 	}
-	for _, t := range []time.Time{r.notResting(rest), r.synced.due, r.synced.announce, r.signing.tailAt, r.signBy(), r.timeouts.next(now), r.lateness.nextCheck(), r.stallsAt(), r.stragglers.next()} {
+	for _, t := range []time.Time{r.notResting(rest), r.synced.due, r.synced.announce, r.signing.tailAt, r.signBy(), r.timeouts.next(now), r.stallsAt(), r.stragglers.next()} {
 		if !t.IsZero() && (at.IsZero() || t.Before(at)) {
 			at = t
 		}

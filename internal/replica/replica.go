@@ -253,6 +253,7 @@ func (r *Replica) Hold(now time.Time, b Batch) {
 // Handle handles what a peer says of an epoch at once, and reports whether any of it was
 // news.
 func (r *Replica) Handle(now time.Time, from bft.ID, set ledger.Set) (news bool) {
+	r.checkEpochs(now)
 	r.met(now, from)
 	r.silent.Remove(from)
 	if set.Epoch <= r.log.Joined()+r.window { // others do not count

@@ -51,7 +51,8 @@ func (c *Syncer) TraceHash(ctx context.Context, height uint64, progress func(at 
 	return at.Hash, err
 }
 
-// VisitSkipped visits the blocks after a height whose headers the store lacks, and reports whether the peers had them all.
+// VisitSkipped visits the blocks after a height whose headers the store lacks, as far as any peer has them. It reports whether f+1
+// peers have confirmed them all. A single copy cannot invent a batch, but can hide one, see [logsync.Block].
 func (c *Syncer) VisitSkipped(ctx context.Context, after uint64, visit func(*ledger.Block)) (all bool, err error) {
 	first, err := logstore.ReadBlock(c.store, c.store.FirstBlock())
 	for ; err != nil; first, err = logstore.ReadBlock(c.store, c.store.FirstBlock()) { // it was pruned meanwhile, or awaits its repair
@@ -59,15 +60,25 @@ func (c *Syncer) VisitSkipped(ctx context.Context, after uint64, visit func(*led
 			return false, err
 		}
 	}
+	all = true
 	for at := (bft.Tip{Height: first.Header.Epoch - 1, Hash: first.Header.Previous}); at.Height > after; {
-		if at, err = c.trace(ctx, at, after, visit); errors.Is(err, ErrDropped) {
+		blocks, err := c.Confirmed(ctx, after+1, at.Height)
+		for _, b := range blocks {
+			visit(b.Block)
+			at = bft.Tip{Height: b.Height() - 1, Hash: b.Header.Previous}
+		}
+		if unavailable(err) {
+			all = false
+			at, err = c.trace(ctx, at, after, visit)
+		}
+		if errors.Is(err, ErrDropped) {
 			return false, ctx.Err()
 		}
 		if err := pace.Sleep(ctx, backfillRest); err != nil {
 			return false, err
 		}
 	}
-	return true, nil
+	return all, nil
 }
 
 // CompareLists compares the lists of batches in stored blocks with those of the peers, from one block down. A block passes if f+1

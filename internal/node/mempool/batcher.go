@@ -34,6 +34,7 @@ type batcher struct {
 	expiry    atomic.Pointer[expiry]
 	lastBlock atomic.Pointer[time.Time] // when this process has got one
 	waiting   atomic.Int64              // how many values queued counts
+	leftOut   atomic.Bool               // the latest blocks lack a header of this node
 
 	mu      sync.Mutex
 	open    *ownBatch   // takes new values; may be nil
@@ -193,7 +194,7 @@ func (b *batcher) check(v batch.Value, allowance int64) error {
 
 // fits reports whether the open batch has room for a value.
 func (b *batcher) fits(v batch.Value) bool {
-	return b.open.builder.Size()+int(sizeInBatch(v)) <= b.limits.BatchTarget && len(b.open.submitted) < b.expiry.Load().most() &&
+	return b.open.builder.Size()+int(sizeInBatch(v)) <= b.limits.BatchTarget && len(b.open.submitted) < b.expiry.Load().mostOrphaned() &&
 		(b.open.sealed < MaxSealed || !seal.Is(v.Payload))
 }
 

@@ -95,8 +95,12 @@ func (p *Pool) SetExpiry(log *ledger.Machine) {
 // If a block has left out this node's header, it also pushes the node's small batches. Their frames go only to peers
 // that still need the epoch, so if this node was behind, nobody has them.
 func (p *Pool) GiveReceipts(blocks []replica.Block, log *ledger.Machine) {
-	p.receipts.give(blocks, log)
-	if slices.ContainsFunc(blocks, func(b replica.Block) bool { return !slices.Contains(b.Block.Header.Accepted, p.peers.Self) }) {
+	if len(blocks) == 0 {
+		return
+	}
+	leftOut := slices.ContainsFunc(blocks, func(b replica.Block) bool { return !slices.Contains(b.Block.Header.Accepted, p.peers.Self) })
+	p.batcher.leftOut.Store(leftOut)
+	if p.receipts.give(blocks, log); leftOut {
 		for _, digest := range p.batcher.onlyFramed() {
 			p.tracker.offer(digest)
 		}

@@ -39,7 +39,9 @@ func (p *Pool) EnqueueRecord(v batch.Value) (*Ticket, error) {
 
 // mayDrop reports whether values with these births could miss the log, as things stand now.
 func (p *Pool) mayDrop(b births) bool {
-	doubtful := func(s birthSpan) bool { return s.last > 0 && (p.ids.doubtful(s) || p.batcher.backlogged(0)) }
+	doubtful := func(s birthSpan) bool {
+		return s.last > 0 && (p.ids.doubtful(s) || p.batcher.backlogged(0) || p.batcher.stranded())
+	}
 	return p.head.Leaving() || doubtful(b.times) || doubtful(b.heights)
 }
 

@@ -25,6 +25,12 @@ func (e *expiry) most() int {
 	return e.newer.Share
 }
 
+// leastOrphan is [expiry.mostOrphaned] in the largest cluster.
+const leastOrphan = 512
+
+// mostOrphaned returns for how many of this node's values its peers have room in their own shares, even during a flood.
+func (e *expiry) mostOrphaned() int { return min(e.most(), max(e.most()/16, leastOrphan)) }
+
 // wait returns how long a batch must wait. A block can end the wait sooner.
 func (s *share) wait(e *expiry, own *ownBatch) time.Duration {
 	switch values := len(own.submitted); {
@@ -53,6 +59,11 @@ func (s *share) packed(e *expiry, own *ownBatch) {
 func (b *batcher) backlogged(more int) bool {
 	e := b.expiry.Load()
 	return e != nil && replica.Backlogged(e.newer, int(b.waiting.Load())+more)
+}
+
+// stranded reports whether the node's values depend on the headers of its peers, and are more than these have room for.
+func (b *batcher) stranded() bool {
+	return b.leftOut.Load() && b.waiting.Load() > int64(b.expiry.Load().mostOrphaned())
 }
 
 // rides reports whether so many more values would let those of clients evade the share, in a batch that a record makes urgent.

@@ -90,3 +90,20 @@ func TestAFloodDoesNotRideWithRecords(t *testing.T) {
 		}
 	}
 }
+
+// A node whose headers are left out depends on the room that its peers have for orphans.
+func TestBatchesAndPromisesFitAsOrphans(t *testing.T) {
+	b := newBatcher(Limits{}.WithDefaults(), newSealedLoad(true), 0)
+	b.expiry.Store(&expiry{newer: ledger.Newer{Share: 16_000}})
+	b.leftOut.Store(true)
+	values := slices.Repeat([]batch.Value{{Payload: []byte("v")}}, 1001)
+	if ticket, err := b.enqueue(time.Now(), values...); err != nil || ticket.Len() != 1000 || b.stranded() {
+		t.Fatalf("a batch has %d values, stranded: %t, %v", ticket.Len(), b.stranded(), err)
+	}
+	if _, err := b.enqueue(time.Now(), values[0]); err != nil || !b.stranded() {
+		t.Errorf("one more value gets a 202: %v", err)
+	}
+	if b.leftOut.Store(false); b.stranded() {
+		t.Error("a node that is in the blocks gives no 202")
+	}
+}
