@@ -432,7 +432,7 @@ func (c *Syncer) storeBatch(ctx context.Context, height uint64, from bft.ID, d b
 	var err error
 	if data == nil {
 		if data, err = c.conf.Batches.AwaitBatch(ctx, d); errors.Is(err, store.ErrNotFound) {
-			data, err = c.pull(ctx, height, d, func() {})
+			data, err = c.pull(ctx, height, d)
 		}
 		if err != nil {
 			return ledger.Hold{}, err
@@ -446,8 +446,8 @@ func (c *Syncer) storeBatch(ctx context.Context, height uint64, from bft.ID, d b
 }
 
 // pull gets a batch from the peers that have its block. Each has a window of requests, so the quicker ones get more. What
-// one of them is late with, another is asked for as soon as it has nothing else to send. It calls rare if all peers but f lack the batch.
-func (c *Syncer) pull(ctx context.Context, height uint64, d bft.Hash, rare func()) ([]byte, error) {
+// one of them is late with, another is asked for as soon as it has nothing else to send.
+func (c *Syncer) pull(ctx context.Context, height uint64, d bft.Hash) ([]byte, error) {
 	type answer struct {
 		peer bft.ID
 		data []byte
@@ -479,8 +479,8 @@ func (c *Syncer) pull(ctx context.Context, height uint64, d bft.Hash, rare func(
 		if errors.Is(peers.AsNotFound(a.err), store.ErrNotFound) {
 			without.Add(a.peer)
 		}
-		if without.Len() >= c.peers.Quorum.Wait()-1 {
-			rare()
+		if without.Len() >= c.peers.Quorum.Wait()-1 && c.filling.Load() {
+			c.rareSince.CompareAndSwap(nil, new(time.Now()))
 		}
 		if failed.Add(a.peer); slices.ContainsFunc(c.positions.Having(height), func(id bft.ID) bool { return !failed.Has(id) }) {
 			continue

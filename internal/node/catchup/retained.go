@@ -50,8 +50,6 @@ func (c *Syncer) Filling() bool {
 	return c.filling.Load() && (rare == nil || time.Since(*rare) < rarePatience)
 }
 
-func (c *Syncer) foundRare() { c.rareSince.CompareAndSwap(nil, new(time.Now())) }
-
 // dropLeftovers deletes the batches that were fetched for blocks which have not got them all.
 func (c *Syncer) dropLeftovers() error {
 	for b := range c.store.Pending() {
@@ -199,7 +197,7 @@ func (c *Syncer) pullMissing(ctx context.Context, blocks []*ledger.Block) (whole
 				if has, err := c.store.HasBatch(t.Digest); has || err != nil {
 					return err
 				}
-				data, err := c.pull(wanted, b.Header.Epoch, t.Digest, c.foundRare)
+				data, err := c.pull(wanted, b.Header.Epoch, t.Digest)
 				if errors.Is(err, errGone) || errors.Is(context.Cause(wanted), errGone) {
 					gone[i].Store(true)
 					giveUp(errGone)
