@@ -112,8 +112,10 @@ func (m *Machine) load(id bft.ID, ep *epoch) int {
 		}
 	}
 	load := m.charged(id)
-	for b := range batches {
-		load += len(b.values)
+	for b := range m.underWay(id, ep) {
+		if batches[b] {
+			load += len(b.values)
+		}
 	}
 	return load
 }

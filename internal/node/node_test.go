@@ -112,6 +112,12 @@ func (c *cluster) transferred(i int) {
 	c.start(i)
 }
 
+// awaitOldValues waits until a node has the values that follow a state transfer.
+func (c *cluster) awaitOldValues(i int) {
+	c.t.Helper()
+	eventually(c.t, "the old values", func() bool { return !c.nodes[i].catchUp.Filling() })
+}
+
 // unstarted returns a node that does not run. The test plays the driver.
 func unstarted(t *testing.T) *Node {
 	t.Helper()
@@ -150,6 +156,7 @@ func (c *cluster) startAll() {
 // log returns the values of a node's log up to a height.
 func (c *cluster) log(i int, height uint64) []string {
 	c.t.Helper()
+	c.awaitOldValues(i)
 	var all []string
 	for h := uint64(1); h <= height; h++ {
 		values, err := c.nodes[i].Values(h)

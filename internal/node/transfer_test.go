@@ -108,7 +108,7 @@ func (c *cluster) isWhole() {
 // hasValues checks the values of node 3 against those of another node, from a block on.
 func (c *cluster) hasValues(from uint64, like int) {
 	c.t.Helper()
-	eventually(c.t, "the old values", func() bool { return !c.nodes[3].catchUp.Filling() })
+	c.awaitOldValues(3)
 	for h := from; h <= c.nodes[3].Height(); h++ {
 		got, err := c.nodes[3].Values(h)
 		if want, pruned := c.nodes[like].Values(h); pruned == nil && (err != nil || fmt.Sprint(got) != fmt.Sprint(want)) {

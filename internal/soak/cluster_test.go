@@ -297,7 +297,8 @@ func (c *cluster) logUpTo(i int, height uint64) (entries []client.Entry) {
 	c.t.Helper()
 	c.poll(fmt.Sprintf("block %d at node %d", height, i), func() error {
 		s, err := c.nodes[i].client.Status(within(c.t))
-		if err == nil && s.Height < height {
+		filling := slices.ContainsFunc(s.Unready, func(why string) bool { return strings.Contains(why, "fetching the values") })
+		if err == nil && (s.Height < height || filling) {
 			err = fmt.Errorf("it is at %d: %+v", s.Height, s)
 		}
 		return err
