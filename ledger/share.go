@@ -39,8 +39,14 @@ type charge struct {
 	values  int
 }
 
-// share returns a member's part of half the memory, in values. A memory that is too small to divide holds nobody back.
-func (m *Machine) share() int { return cmp.Or(m.cfg.Limits.Values/2/m.cfg.Quorum.All(), MaxValues) }
+// share returns a member's part of half the memory, in values. Nobody is held back if there are no others, or if the memory is
+// too small to divide.
+func (m *Machine) share() int {
+	if m.cfg.Quorum.All() == 1 {
+		return MaxValues
+	}
+	return cmp.Or(m.cfg.Limits.Values/2/m.cfg.Quorum.All(), MaxValues)
+}
 
 // slack is the room beside a share, for orphans and urgent batches. It is small because a faulty member can nearly double its limit:
 // it shows each header only to as many peers as must echo it.

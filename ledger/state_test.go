@@ -306,7 +306,9 @@ func TestABlockIsOlderThanItsValues(t *testing.T) {
 // clocks, and the lower one counts. The log must not forget by such a time.
 func TestStoppedClock(t *testing.T) {
 	tier.Slow(t)
-	w := newLimited(t, 4, 1, tight).under(1)
+	limits := tight
+	limits.Values *= 2 // one node has all values, and must not wait for its share
+	w := newLimited(t, 4, 1, limits).under(1)
 	now, cut, faulty := uint64(1_000_000), false, false
 	window := w.Wait
 	w.Wait = func(p packet) bool { return window(p) || cut && p.From != p.To && (p.From == 0 || p.To == 0) }
