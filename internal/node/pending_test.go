@@ -155,3 +155,18 @@ func TestARefusedValueStaysOut(t *testing.T) {
 		}
 	})
 }
+
+// Only one node has a former member's batch, which is larger than a share. Nobody submits anything.
+func TestAnInheritedBatchWakesAnIdleCluster(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
+		c, data := newThirds(t, 4), testnet.Batch([]batch.Value{timeless(1), timeless(2), timeless(3)})
+		for i := range c.confs {
+			c.confs[i].hooks.limits.Values, c.confs[i].Retain.Blocks = 16, 0
+		}
+		c.begin()
+		c.kill(3)
+		c.change(3, func(s *store.Store) error { return s.PutBatch(batch.Digest(data), 4, data) })
+		c.start(3)
+		c.awaitValue(0, timeless(1))
+	})
+}

@@ -255,6 +255,18 @@ func (in *intake) isPending(d bft.Hash) bool {
 	return pending
 }
 
+// pendingOf returns the batches of an account.
+func (in *intake) pendingOf(a account) (digests []bft.Hash) {
+	in.mu.Lock()
+	defer in.mu.Unlock()
+	for d, b := range in.pending {
+		if b.account == a {
+			digests = append(digests, d)
+		}
+	}
+	return digests
+}
+
 // awaitStored writes a pending batch now. A small one would wait for the driver's next sync.
 func (in *intake) awaitStored(d bft.Hash) error {
 	in.mu.Lock()

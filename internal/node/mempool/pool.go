@@ -151,6 +151,7 @@ func (p *Pool) Run(ctx context.Context) error {
 	tasks.Go(func() error { return p.launchPacked(ctx) })
 	tasks.Go(func() error { p.treasurer.run(ctx); return nil })
 	tasks.Go(func() error { p.treasurer.reportStalls(ctx); return nil })
+	tasks.Go(func() error { p.offerRestored(ctx); return nil })
 	tasks.Go(func() error { p.tracker.run(ctx); return nil })
 	for id := range p.peers.Quorum.IDs() {
 		for range pullsPerProposer {

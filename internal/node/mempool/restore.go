@@ -1,11 +1,13 @@
 package mempool
 
 import (
+	"context"
 	"fmt"
 
 	"abad/batch"
 	"abad/internal/logstore"
 	"abad/internal/outcome"
+	"abad/internal/pace"
 	"abad/ledger"
 )
 
@@ -43,4 +45,19 @@ func (p *Pool) Restore(hold func(ledger.In)) error {
 		hold(ledger.Hold{Digest: b.Digest, Author: b.Author, Values: names, Sealed: sealed, Urgent: urgent, Stale: stale, Inherited: !own && b.Author == self})
 	}
 	return nil
+}
+
+// offerRestored pushes the restored batches that this node has to list, less and less often while the log stands still. Its share
+// can keep them out of its headers, and peers that lack them would not open the epochs that make room.
+func (p *Pool) offerRestored(ctx context.Context) {
+	for height, still := p.head.Height(), 0; pace.Sleep(ctx, reofferAfter) == nil; {
+		if still++; height != p.head.Height() {
+			height, still = p.head.Height(), 0
+		}
+		if still > 0 && still&(still-1) == 0 { // a power of two
+			for _, digest := range p.intake.pendingOf(account{id: p.peers.Self}) {
+				p.tracker.offer(digest)
+			}
+		}
+	}
 }
