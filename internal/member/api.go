@@ -90,7 +90,7 @@ func (s *socket) listen(address string, open func() (net.Listener, error)) (net.
 	}
 	s.close()
 	ln, err := open()
-	if tcp, ok := ln.(*net.TCPListener); ok && s != nil {
+	if tcp, ok := ln.(deadlineListener); ok && s != nil {
 		s.address, s.kept = address, &keptListener{tcp}
 		return s.kept, nil
 	}
@@ -99,18 +99,23 @@ func (s *socket) listen(address string, open func() (net.Listener, error)) (net.
 
 func (s *socket) close() {
 	if s != nil && s.kept != nil {
-		s.kept.TCPListener.Close()
+		s.kept.deadlineListener.Close()
 		s.kept = nil
 	}
 }
 
 // keptListener is a listener whose socket stays open after Close, which only ends Accept.
-type keptListener struct{ *net.TCPListener }
+type keptListener struct{ deadlineListener }
+
+type deadlineListener interface {
+	net.Listener
+	SetDeadline(time.Time) error
+}
 
 func (k *keptListener) Close() error { return k.SetDeadline(time.Unix(1, 0)) }
 
 func (k *keptListener) Accept() (net.Conn, error) {
-	conn, err := k.TCPListener.Accept()
+	conn, err := k.deadlineListener.Accept()
 	if errors.Is(err, os.ErrDeadlineExceeded) {
 		err = net.ErrClosed // net/http would try again after a timeout
 	}

@@ -10,29 +10,21 @@ import (
 	"time"
 
 	"abad/api"
-	"abad/client"
 	"abad/internal/pace"
 )
 
 // A tally has these, if the nodes prune.
 const (
 	leftBehind = "nodes that the others have pruned past"
-	gaps       = "gaps at the follower"
+	gaps       = "followers that the nodes have pruned past"
 	filledGaps = "followers that have filled their gaps"
 )
-
-// configureRetention gives a node the plan's retention, if it is one that prunes. New members take turns like the first ones.
-func (t *trial) configureRetention(p *process) {
-	if p.prunes = t.retain > 0 && t.pruners[p.index%len(t.pruners)]; p.prunes {
-		setStore(t.t, p.home, fmt.Sprintf("retain = %d\nretain_headers = %d", t.retain, t.headers))
-	}
-}
 
 func (t *trial) archivedFile() string { return filepath.Join(t.dir, "archived") }
 
 // watchArchive tells the nodes how far they may prune, until ctx ends. However slow the archive is, it then has the whole log.
 func (t *trial) watchArchive(ctx context.Context) {
-	for pace.Sleep(ctx, short) == nil {
+	for pace.Sleep(ctx, 3*short) == nil {
 		if s, err := t.archive.client.Status(ctx); err == nil {
 			file := t.archivedFile()
 			if err := errors.Join(os.WriteFile(file+".new", fmt.Append(nil, s.Height), 0o600), os.Rename(file+".new", file)); err != nil {
@@ -49,10 +41,10 @@ func briefly(ask func(context.Context) error) error {
 	return ask(ctx)
 }
 
-// prunedPast returns nil if those of these nodes that are correct and prune no longer have the values of a block.
+// prunedPast returns nil if those of these nodes that are present, correct and prune no longer have the values of a block.
 func prunedPast(block uint64, nodes []*process) error {
 	for _, p := range nodes {
-		if !p.prunes || p.faulty {
+		if !p.prunes() || p.faulty.Load() || p.isAway() || p.joins {
 			continue
 		}
 		err := briefly(func(ctx context.Context) error {
@@ -70,15 +62,15 @@ func prunedPast(block uint64, nodes []*process) error {
 }
 
 // futureBlock returns a block that no process has yet: the clients have seen all but the last few.
-func (t *trial) futureBlock() uint64 { return t.end().Block + uint64(t.window) + 16 }
+func (t *trial) futureBlock() uint64 { return t.end().Block + uint64(min(t.Window, 8)) }
 
 // awaitBlock waits until the clients have seen a block. On a busy machine that takes long, so each step has its own deadline.
-func (f *trouble) awaitBlock(height uint64) {
-	const step = 32
-	for f.end().Block < height {
-		next := min(f.end().Block+step, height)
-		f.until(fmt.Sprint("block ", next), func() error {
-			if end := f.end().Block; end < next {
+func (t *trial) awaitBlock(height uint64) {
+	t.workload.wanted.Store(height)
+	for t.end().Block < height {
+		next := min(t.end().Block+leastRetain, height)
+		t.await(fmt.Sprint("block ", next), func() error {
+			if end := t.end().Block; end < next {
 				return fmt.Errorf("the log ends with block %d", end)
 			}
 			return nil
@@ -86,76 +78,129 @@ func (f *trouble) awaitBlock(height uint64) {
 	}
 }
 
-// outage keeps a node down until the others have pruned what it needs next. Sometimes it also misses a new key.
-func (f *trouble) outage() {
-	candidates := f.members
-	if liars := f.with(byzantine); len(liars) == (len(f.members)-1)/3 { // the log must grow without their help
-		candidates = liars
-	}
-	p := oneOf(f.r, candidates...)
-	f.note("keep %s down", p.name)
-	defer f.hold(down, p)()
-	missed := f.futureBlock()
-	if f.r.IntN(3) == 0 && !f.workload.oldRules.Load() {
-		f.want(f.members, "renew")
-	}
-	others := slices.DeleteFunc(slices.Clone(f.members), func(other *process) bool { return other == p })
-	f.awaitBlock(missed + 2*f.retain) // so long they wait for it
-	f.until(fmt.Sprint("pruning of block ", missed, " without ", p.name), func() error { return prunedPast(missed, others) })
-	if !p.faulty && f.allPrune() {
-		f.total[leftBehind]++
-	}
-}
-
-// gap gives the follower a gap. Half the time it then gets the archive as a source.
-func (f *trouble) gap() {
-	f.fills = false
-	for range 3 { // a node may still have the values: a Byzantine one, or one that another fault has given an old store
-		if f.outageOfFollower() {
-			f.total[gaps]++
-			break
+// outgrow makes blocks until the running members have pruned one. Other faults can prevent that, so it gives up when the log
+// stands still, or is long enough and has been for a while.
+func (f *trouble) outgrow(block uint64) (pruned bool) {
+	const patience = 4 * time.Second
+	enough := block
+	for _, p := range f.members {
+		if !p.isAway() && !p.faulty.Load() {
+			enough = max(enough, block+p.Retain.Blocks*map[bool]uint64{true: 1, false: 2}[p.Retain.Anyway])
 		}
 	}
-	if f.fills = f.r.IntN(2) == 0; f.fills {
-		f.pause(0, time.Second)
+	defer f.workload.wanted.Store(0)
+	for end, late := f.end().Block, time.Now().Add(patience); time.Now().Before(late); f.sleep(2 * short) {
+		f.workload.wanted.Store(max(enough, f.workload.wanted.Load()))
+		if now := f.end().Block; now > end && end < enough {
+			end, late = now, time.Now().Add(patience)
+		}
+		if end > block+leastRetain && prunedPast(block, f.members) == nil {
+			return true
+		}
+	}
+	return false
+}
+
+// outage keeps up to f nodes away until the others have pruned what they need next, and sometimes the headers too. Others can take
+// their place at the moment when they return.
+func (f *trouble) outage() {
+	var away []*process
+	comeBack := func() {}
+	for range oneOf(f.r, 1, 1, 2, 2, 3) {
+		others := slices.DeleteFunc(f.with(plain, fragile), func(p *process) bool { return slices.Contains(away, p) })
+		away = someOf(f.r, oneOf(f.r, 1, (len(f.members)-1)/3), others)
+		next := f.keepAway(away)
+		comeBack()
+		comeBack = next
+		if f.outgrow(f.futureBlock()+oneOf[uint64](f.r, 0, 0, 0, leastHeaders)) && f.allPrune() {
+			f.total[leftBehind] += len(away)
+		}
+	}
+	f.outageIsOver = true
+	f.sleep(short)
+	for late := time.Now().Add(5 * time.Second); time.Now().Before(late) && f.awaited != nil && !slices.Contains(transfer, f.awaited.At); {
+		f.sleep(short) // so that the next faults of the round strike before the return
+	}
+	f.pause(0, time.Second)
+	f.note("the outage of %s ends", names(away))
+	comeBack()
+}
+
+// keepAway stops nodes, or cuts them off. Then they still take values from their clients.
+func (f *trouble) keepAway(list []*process) (comeBack func()) {
+	if f.r.IntN(4) > 0 {
+		f.note("keep %s down", names(list))
+		return f.hold(down, list...)
+	}
+	f.note("keep %s cut off", names(list))
+	var links []link
+	for _, p := range list {
+		for _, peer := range f.plugged() {
+			links, peer.wasAway = append(links, both(p, peer)...), true
+		}
+	}
+	mend, release := f.network.cut(links), f.hold(isolated, list...)
+	return func() { mend(); release() }
+}
+
+// gap keeps the follower down until the nodes have pruned what it needs next. Half the time it then gets the archive as a source.
+func (f *trouble) gap() {
+	start := f.hold(down, f.follower)
+	f.fills = false
+	f.tellSources()
+	if f.outgrow(f.futureBlock()) {
+		f.total[gaps]++
+	}
+	f.note("the follower comes back")
+	start()
+	if f.r.IntN(2) == 0 {
+		f.pause(0, 3*time.Second)
 		f.note("the follower gets the archive as a source")
+		f.fills = true
 		f.tellSources()
 	}
 }
 
-// outageOfFollower keeps it down until the nodes have pruned what it needs next, and reports whether it then lacks that.
-func (f *trouble) outageOfFollower() (lacks bool) {
-	p := f.follower
-	start := f.hold(down, p)
-	f.tellSources()
-	missed := f.futureBlock()
-	f.awaitBlock(missed + f.retain)
-	f.until(fmt.Sprint("pruning of block ", missed), func() error { return prunedPast(missed, f.members) })
-	f.note("the follower comes back, and has missed block %d", missed)
-	start()
-	f.until("the follower to pass its gap", func() error {
-		return briefly(func(ctx context.Context) error {
-			page, err := p.client.Page(ctx, client.Position{Block: missed}, 1)
-			switch lacks = hasCode(err, api.CodePruned); {
-			case lacks:
-				return nil
-			case err == nil && page.Height < missed:
-				return fmt.Errorf("it is at block %d", page.Height)
-			}
-			return err
-		})
-	})
-	return lacks
+// blocks returns for how many a copy has the values at least; 0: all.
+func (r retention) blocks() uint64 {
+	if r.Bytes > 0 || r.Age > 0 {
+		return leastRetain
+	}
+	return r.Blocks
 }
 
-// mayLack reports whether an error says that a copy lacks the values of a block, and it has an excuse. Where nodes prune, any
-// copy can have been left behind. But all have the last blocks, and a follower fills its gaps from the archive.
-func (t *trial) mayLack(p *process, block uint64, end client.Position, err error) bool {
-	complete := p == t.archive || p == t.follower && t.fills
-	return hasCode(err, api.CodePruned) && t.retain > 0 && !complete && block+t.retain < end.Block
+// retained returns how many blocks a copy must hold by some measure; 0: all. That is what its settings say. But one that the
+// others have left behind has only what they could still give it.
+func (t *trial) retained(p *process, measure func(retention) uint64) uint64 {
+	least := measure(p.Retain)
+	if p == t.archive || p == t.follower && t.fills || p != t.follower && !logSays(t.t, p.daemon, "state transfer") {
+		return least
+	}
+	for _, s := range t.Nodes {
+		if theirs := measure(s.Retain); theirs > 0 && (least == 0 || theirs < least) {
+			least = theirs
+		}
+	}
+	return least
+}
+
+// mayLack reports whether an error says that a copy lacks the values of a block, and it need not retain them.
+func (t *trial) mayLack(p *process, block uint64, err error) bool {
+	return t.isOld(p, retention.blocks, block, err)
 }
 
 // mayLackHeader is mayLack for the header of a block.
-func (t *trial) mayLackHeader(p *process, block, end uint64, err error) bool {
-	return hasCode(err, api.CodePruned) && t.headers > 0 && p != t.archive && block+t.headers < end
+func (t *trial) mayLackHeader(p *process, block uint64, err error) bool {
+	return t.isOld(p, func(r retention) uint64 { return r.Headers }, block, err)
+}
+
+func (t *trial) isOld(p *process, measure func(retention) uint64, block uint64, err error) bool {
+	if !hasCode(err, api.CodePruned) {
+		return false
+	}
+	retained := t.retained(p, measure)
+	if block+retained >= t.end().Block { // no client may have seen its last blocks
+		briefly(func(ctx context.Context) error { return t.workload.statusAt(ctx, p.target) })
+	}
+	return retained > 0 && block+retained < t.end().Block
 }

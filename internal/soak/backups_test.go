@@ -22,7 +22,7 @@ import (
 const editedOutcomes = "edited outcomes in restored backups"
 
 func (f *trouble) restoreOwnBackup() {
-	p := oneOf(f.r, f.with(fragile)...)
+	p := f.someFragile(1)[0]
 	backup, era := f.takeBackup(p)
 	f.pause(0, 4*time.Second)
 	f.restore(p, "its own backup", backup, era)
@@ -30,12 +30,16 @@ func (f *trouble) restoreOwnBackup() {
 
 // restoreForeignBackup gives a node the backup of another, half the time with an edited outcome.
 func (f *trouble) restoreForeignBackup() {
-	p, donor := oneOf(f.r, f.with(fragile)...), oneOf(f.r, f.with(plain)...)
+	if len(f.keys) == 1 { // see docs/members.md
+		f.restoreOwnBackup()
+		return
+	}
+	p, donor := f.someFragile(1)[0], oneOf(f.r, f.with(plain)...)
 	edit, omit, pause := f.r.IntN(2) == 0, f.r.IntN(3) == 0, between(f.r, 0, 2*time.Second)
 	backup, era := f.takeBackup(donor)
 	what := "the backup of " + donor.name
 	var edited []question
-	if edit {
+	if edit && backup != nil {
 		backup, edited = f.editOutcome(backup, omit)
 		what += fmt.Sprintf(", edited: %v, omitted: %v", edited, omit)
 	}
@@ -47,6 +51,7 @@ func (f *trouble) restoreForeignBackup() {
 }
 
 // takeBackup also returns the era that the node has reached afterwards. One from the middle of a state transfer cannot be restored.
+// There is none if the node goes meanwhile.
 func (f *trouble) takeBackup(p *process) (backup []byte, era uint64) {
 	whole := func(ctx context.Context) error {
 		s, err := p.client.Status(ctx)
@@ -56,10 +61,13 @@ func (f *trouble) takeBackup(p *process) (backup []byte, era uint64) {
 		return err
 	}
 	f.until("a backup of "+p.name, func() error {
+		if backup = nil; p.role == departed || p.leaves {
+			return nil
+		}
 		if err := briefly(whole); err != nil {
 			return err
 		}
-		ctx, cancel := context.WithTimeout(context.Background(), patience)
+		ctx, cancel := context.WithTimeout(context.Background(), 10*time.Second)
 		defer cancel()
 		var file bytes.Buffer
 		err := p.client.Backup(ctx, &file)
@@ -73,7 +81,7 @@ func (f *trouble) takeBackup(p *process) (backup []byte, era uint64) {
 func (f *trouble) restore(p *process, what string, backup []byte, era uint64) (done bool) {
 	defer f.hold(down, p)()
 	roster, err := home.ReadRoster(filepath.Join(p.home, home.ClusterFile))
-	if f.must(err); roster.Ended.Era() < era {
+	if f.must(err); backup == nil || roster.Ended.Era() < era {
 		return false
 	}
 	f.note("%s restores %s", p.name, what)

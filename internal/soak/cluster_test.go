@@ -42,6 +42,9 @@ func TestMain(m *testing.M) {
 // lookAtSources reads all source files of the daemon, so that the go command does not reuse cached
 // results after a change.
 var lookAtSources = sync.OnceValue(func() error {
+	if os.Getenv(programEnv) != "" { // the go command has not started this process
+		return nil
+	}
 	format := `{{$dir := .Dir}}{{range .GoFiles}}{{$dir}}/{{.}}{{"\n"}}{{end}}`
 	out, err := exec.Command("go", append([]string{"list", "-deps", "-f", format}, built...)...).Output()
 	if err != nil {

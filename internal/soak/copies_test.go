@@ -25,7 +25,7 @@ const (
 func (t *trial) readHeaders(p *process) {
 	for height, end := uint64(1), t.end().Block; height < end; height++ {
 		t.try(fmt.Sprint("block ", height, " at ", p.name), func(ctx context.Context) error {
-			if err := t.workload.headerAt(ctx, p.target, height); !t.mayLackHeader(p, height, t.end().Block, err) {
+			if err := t.workload.headerAt(ctx, p.target, height); !t.mayLackHeader(p, height, err) {
 				return err
 			}
 			return nil
@@ -50,7 +50,7 @@ func (t *trial) readLog(p *process) (log []client.Entry) {
 				return unless(err, func(r request) { t.h.page(r, from, page, false) })
 			})
 			switch {
-			case t.mayLack(p, from.Block, t.end(), err):
+			case t.mayLack(p, from.Block, err):
 				from, afterGap = client.Position{Block: from.Block + 1}, true
 				return nil
 			case err != nil:
@@ -93,13 +93,13 @@ func (t *trial) checkCopies(r *rand.Rand) map[*process][]client.Entry {
 				continue
 			}
 			t.try(fmt.Sprint("proof of ", e.Position(), " at ", p.name), func(ctx context.Context) error {
-				if err := t.workload.proveAt(ctx, p.target, e.ID); !p.prunes || !t.mayLack(p, e.Block, t.end(), err) {
+				if err := t.workload.proveAt(ctx, p.target, e.ID); !p.prunes() || !t.mayLack(p, e.Block, err) {
 					return err
 				}
 				return nil
 			})
 		}
-		if held[p] = log; !p.prunes && p.stores == 0 {
+		if held[p] = log; !p.prunes() && p.stores == 0 {
 			t.h.checkKept(p.name, log)
 		}
 	}
@@ -134,7 +134,7 @@ func (t *trial) checkBeacons(p *process, end uint64) {
 func (t *trial) beaconAt(ctx context.Context, p *process, block uint64) error {
 	b, err := p.client.Beacon(ctx, block)
 	if err != nil {
-		if _, missing := p.client.Header(ctx, block); t.mayLackHeader(p, block, t.end().Block, missing) {
+		if _, missing := p.client.Header(ctx, block); t.mayLackHeader(p, block, missing) {
 			return nil
 		}
 		return err
@@ -187,7 +187,7 @@ func (t *trial) proveAlone(ctx context.Context, p *process, e client.Entry) erro
 	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
 	switch got, err := p.plain.ProofAt(ctx, e.Position()); {
-	case p.prunes && t.mayLack(p, e.Block, t.end(), err):
+	case p.prunes() && t.mayLack(p, e.Block, err):
 	case err != nil:
 		return fmt.Errorf("%s holds the value at %s, and cannot prove it alone: %w", p.name, e.Position(), err)
 	case got.ID != e.ID || !bytes.Equal(got.Value, e.Value):

@@ -255,6 +255,7 @@ func TestDoctoredContradictions(t *testing.T) {
 	} {
 		blamed, accuser := withLog(t, ""), withLog(t, "WARN peer misbehaves peer=0\n")
 		blamed.rolledBack, accuser.wasAway = c.rolledBack, c.wasAway
+		accuser.place = 1
 		both := []*process{blamed, accuser}
 		trial := &trial{h: newHistory(), processes: both, members: both}
 		trial.checkLogs()

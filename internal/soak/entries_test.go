@@ -72,7 +72,7 @@ func (h *history) topicPage(r request, p api.TopicPage, fresh bool) {
 	h.height(r, p.Height, fresh)
 }
 
-// topicNames records the first page of the list of all topics.
+// topicNames records the list of all topics.
 func (h *history) topicNames(r request, l api.TopicList) {
 	h.topics.names = append(h.topics.names, said[api.TopicList]{r.by, l})
 	h.height(r, l.Height, false)
@@ -178,9 +178,6 @@ func (h *history) checkTopics(log []client.Entry, lastWithout uint64) tally {
 		got, want := []string(nil), m.topics(s.answer.Height)
 		for _, t := range s.answer.Topics {
 			got = append(got, fmt.Sprint(t))
-		}
-		if s.answer.More && len(got) < len(want) {
-			want = want[:len(got)]
 		}
 		if !slices.Equal(got, want) {
 			h.violate("topics", "%s lists %q after block %d, and the log implies %q", s.by, got, s.answer.Height, want)

@@ -4,33 +4,27 @@ import (
 	"bytes"
 	"fmt"
 	"maps"
-	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
-	"syscall"
 	"time"
 
 	"abad/batch"
-	"abad/internal/home"
+	"abad/internal/soak/knobs"
 	"abad/net/nettest"
 )
 
 // fault is a kind of trouble. It undoes what it has done before it returns, but for the damage.
 type fault struct {
-	name     string
-	weight   int
-	possible func(*trial) bool
-	part     string // what it works on: a round has one fault for each part
-	inject   func(*trouble)
-}
+	name   string
+	weight int
+	part   string // what it works on: a round has one fault for each part
+	inject func(*trouble)
 
-// trouble is a fault under way. The faults of a round take turns in one goroutine, and each runs until it sleeps.
-type trouble struct {
-	*trial
-	r     *rand.Rand
-	sleep func(time.Duration)
+	needs  role            // a member with it; "": none
+	only   func(plan) bool // nil: any plan can have it
+	causes []knobs.Event   // at which the next faults of its round can strike
 }
 
 // everything is the part of a fault that has its round to itself, and begins when everybody is back.
@@ -38,37 +32,51 @@ const everything = "everything"
 
 const short = 100 * time.Millisecond
 
+var transfer = []knobs.Event{knobs.Download, knobs.Install}
+
 var (
-	killFault   = fault{"kill", 4, always, "processes", (*trouble).crash}
-	changeFault = fault{"change of members", 2, always, "members", (*trouble).changeMembers}
+	killFault      = fault{name: "kill", weight: 6, part: "processes", inject: (*trouble).crash}
+	changeFault    = fault{name: "change of members", weight: 5, part: "members", inject: (*trouble).changeMembers, causes: []knobs.Event{knobs.LastBlock}}
+	departureFault = fault{name: "departure", inject: (*trouble).depart}
+	outageFault    = fault{
+		name: "long outage", weight: 10, part: "outage", inject: (*trouble).outage, only: plan.prunes,
+		causes: []knobs.Event{outageEnds, outageEnds, outageEnds, knobs.Download, knobs.Install, knobs.Install},
+	}
 )
 
 var faults = []fault{
 	killFault,
 	changeFault,
-	{"moving freeze", 2, always, "scheduler", (*trouble).freeze},
-	{"partition", 3, always, "links", (*trouble).partition},
-	{"slow links", 1, always, "delays", (*trouble).slowLinks},
-	{"wrong clocks", 2, newRules, "clocks", (*trouble).wrongClocks},
-	{"full disk", 1, always, "disks", (*trouble).fillDisk},
-	{"rot", 5, has(fragile), "disks", (*trouble).rot},
-	{"old store", 1, has(fragile), "disks", (*trouble).putBack},
-	{"old store in a stall", 1, has(fragile), everything, (*trouble).putBackInAStall},
-	{"lost store", 1, has(fragile), "disks", (*trouble).loseStore},
-	{"twins", 5, has(byzantine), "twins", (*trouble).twins},
-	{"own backup", 1, has(fragile), "disks", (*trouble).restoreOwnBackup},
-	{"foreign backup", 4, func(t *trial) bool { return has(fragile)(t) && t.era > 1 }, "disks", (*trouble).restoreForeignBackup}, // see docs/members.md
-	{"long outage", 1, func(t *trial) bool { return t.retain > 0 }, everything, (*trouble).outage},
-	{"gap", 2, (*trial).allPrune, "follower", (*trouble).gap},
+	departureFault,
+	outageFault,
+	{name: "gap", weight: 1, part: "follower", inject: (*trouble).gap, only: plan.allPrune},
+	{name: "moving freeze", weight: 2, part: "scheduler", inject: (*trouble).freeze},
+	{name: "partition", weight: 3, part: "links", inject: (*trouble).partition},
+	{name: "slow links", weight: 2, part: "delays", inject: (*trouble).slowLinks},
+	{name: "wrong clocks", weight: 2, part: "clocks", inject: (*trouble).wrongClocks},
+	{name: "full disk", weight: 2, part: "disks", inject: (*trouble).fillDisk},
+	{name: "rot", weight: 6, part: "disks", inject: (*trouble).rot, needs: fragile},
+	{name: "old store", weight: 2, part: "disks", inject: (*trouble).putBack, needs: fragile},
+	{name: "old store in a stall", weight: 1, part: everything, inject: (*trouble).putBackInAStall, needs: fragile},
+	{name: "lost store", weight: 3, part: "disks", inject: (*trouble).loseStore, needs: fragile, causes: transfer},
+	{name: "own backup", weight: 3, part: "disks", inject: (*trouble).restoreOwnBackup, needs: fragile, causes: transfer},
+	{name: "foreign backup", weight: 4, part: "disks", inject: (*trouble).restoreForeignBackup, needs: fragile, causes: transfer},
+	{name: "twins", weight: 5, part: "twins", inject: (*trouble).twins, needs: byzantine},
+	{name: "other lies", weight: 2, part: "lies", inject: (*trouble).changeLies, needs: byzantine},
 }
 
-func always(*trial) bool { return true }
+func faultNamed(name string) fault {
+	i := slices.IndexFunc(faults, func(f fault) bool { return f.name == name })
+	if i < 0 {
+		panic("there is no fault named " + name)
+	}
+	return faults[i]
+}
 
-func newRules(t *trial) bool { return t.era > 1 || t.rules >= 2 }
-
-func has(r role) func(*trial) bool { return func(t *trial) bool { return len(t.with(r)) > 0 } }
-
-func (f *trouble) pause(least, most time.Duration) { f.sleep(between(f.r, least, most)) }
+func (f fault) possible(p plan) bool {
+	hasRole := f.needs == "" || slices.ContainsFunc(p.Nodes, func(s settings) bool { return s.Role == f.needs })
+	return hasRole && (f.only == nil || f.only(p))
+}
 
 // with returns the members that have one of these roles.
 func (t *trial) with(roles ...role) []*process {
@@ -85,39 +93,73 @@ func names(list []*process) string {
 	return strings.Join(all, ", ")
 }
 
-// crash kills one, some or all processes several times, also while they start. Some get a moment to stop in order.
+// someFragile returns up to so many fragile nodes, which count among the f until all are back.
+func (f *trouble) someFragile(most int) []*process {
+	victims := someOf(f.r, 1+f.r.IntN(most), f.with(fragile))
+	for _, p := range victims {
+		p.recovering = true
+	}
+	return victims
+}
+
+// crash kills one, some or all processes several times, also while they start. Some get a moment to stop in order. If an event
+// has set it off, it strikes at that event each time.
 func (f *trouble) crash() {
-	for range 1 + f.r.IntN(4) {
+	for turns := 1 + f.r.IntN(4); turns > 0; turns-- {
 		everybody := append(slices.Clone(f.members), f.follower)
-		victims := someOf(f.r, oneOf(f.r, 1, 1, 1, 2, 3, len(everybody)), everybody)
-		if f.r.IntN(3) == 0 {
+		victims, caught, mend := someOf(f.r, oneOf(f.r, 1, 1, 1, 2, 3, len(everybody)), everybody), f.caught, func() {}
+		switch way := f.r.IntN(4); {
+		case caught != nil:
+			victims[0] = caught
+		case way == 0:
 			f.stopInOrder(victims)
-		} else {
-			f.note("kill %s", names(victims))
+		case way == 1:
+			mend = f.lastWords(victims)
 		}
+		f.note("kill %s", names(victims))
 		start := f.hold(down, victims...)
+		mend()
 		f.sleep(oneOf(f.r, 0, between(f.r, 0, 2*time.Second)))
 		start()
-		f.pause(0, time.Second)
+		if caught != nil && turns > 1 {
+			f.awaitMoment(drawMoment(f.r, f.moment.At), never, caught)
+		} else {
+			f.pause(0, time.Second)
+		}
 	}
+}
+
+// lastWords lets the next frames of nodes that are about to die reach only one peer. Each frame follows a write.
+func (f *trouble) lastWords(dying []*process) (mend func()) {
+	f.awaitMoment(moment{At: knobs.Write, Writes: f.r.IntN(4)}, never, dying...)
+	var links []link
+	for _, p := range dying {
+		peers := slices.DeleteFunc(f.plugged(), func(peer *process) bool { return peer == p || peer.down > 0 })
+		for _, deaf := range someOf(f.r, max(0, len(peers)-1), peers) {
+			links, deaf.wasAway = append(links, link{p, deaf}), true
+		}
+	}
+	mend = f.network.cut(links)
+	f.pause(time.Millisecond, short/2)
+	return mend
 }
 
 func (f *trouble) stopInOrder(list []*process) {
 	f.note("stop %s", names(list))
 	late := time.Now().Add(time.Second)
 	for _, p := range list {
-		if p.proc == nil || p.stopped {
+		if p.run == nil || p.stopped {
 			continue
 		}
-		p.proc.Signal(syscall.SIGTERM)
+		p.run.stop()
 		select {
-		case <-p.proc.Ended:
-			err := p.proc.Wait()
-			if p.proc = nil; err != nil && err.Error() != "signal: terminated" { // that is before it handles signals
+		case <-p.run.ended():
+			err := p.run.wait()
+			if p.run = nil; err != nil {
 				f.ended(p, err)
 			}
 		case <-time.After(time.Until(late)):
-			f.kill(p.index)
+			p.kill()
 		}
 	}
 }
@@ -138,10 +180,10 @@ func (f *trouble) freeze() {
 
 // plugged returns the processes that run as nodes, also twins and those that leave.
 func (t *trial) plugged() []*process {
-	return slices.DeleteFunc(slices.Clone(t.processes), func(p *process) bool { return !slices.Contains(t.network.plugs, p.plug) })
+	return slices.DeleteFunc(slices.Clone(t.processes), func(p *process) bool { return p.public == "" })
 }
 
-func both(a, b *process) []link { return []link{{a.plug, b.plug}, {b.plug, a.plug}} }
+func both(a, b *process) []link { return []link{{a, b}, {b, a}} }
 
 // partition cuts the nodes into two sides, or cuts single links in one direction.
 func (f *trouble) partition() {
@@ -152,7 +194,7 @@ func (f *trouble) partition() {
 		for _, a := range f.plugged() {
 			for _, b := range f.plugged() {
 				if oneWay && f.r.IntN(4) == 0 {
-					links = append(links, link{a.plug, b.plug})
+					links = append(links, link{a, b})
 					a.wasAway, b.wasAway = true, true
 				} else if !oneWay && slices.Contains(side, a) && !slices.Contains(side, b) {
 					links = append(links, both(a, b)...)
@@ -174,11 +216,10 @@ func (f *trouble) partition() {
 func (f *trouble) slowLinks() {
 	victims := f.some(f.members)
 	set := func(delay time.Duration, loss float64) {
-		f.network.change(func() {
-			for _, p := range victims {
-				p.plug.delay, p.plug.loss, p.wasAway = delay, loss, true
-			}
-		})
+		for _, p := range victims {
+			f.network.slowDown(p, slowness{delay, loss})
+			p.wasAway = true
+		}
 	}
 	delay, loss := between(f.r, 5*time.Millisecond, 2*short), oneOf(f.r, 0, 0.02, 0.2)
 	f.note("delay the packets of %s by %v, and lose %v of them", names(victims), delay, loss)
@@ -189,16 +230,20 @@ func (f *trouble) slowLinks() {
 
 // wrongClocks sets any number of clocks wrong. Rules 1 promise nothing then.
 func (f *trouble) wrongClocks() {
+	if f.rules < 2 {
+		return
+	}
 	victims, offsets := f.some(f.members), []time.Duration{3 * time.Second, 20 * time.Second, time.Hour, 48 * time.Hour}
 	sign := oneOf[time.Duration](f.r, -1, -1, 1)
 	for _, p := range victims {
-		ahead := sign * oneOf(f.r, offsets...)
-		f.setClock(p, ahead)
-		f.note("the clock of %s is off by %v", p.name, ahead)
+		p.clockError = sign * oneOf(f.r, offsets...)
+		f.tellKnobs(p)
+		f.note("the clock of %s is off by %v", p.name, p.clockError)
 	}
 	f.pause(time.Second, 5*time.Second)
 	for _, p := range victims {
-		f.setClock(p, 0)
+		p.clockError = 0
+		f.tellKnobs(p)
 	}
 }
 
@@ -213,7 +258,7 @@ func (f *trouble) fillDisk() {
 
 // rot changes bytes in a store: anywhere in a file, or where it has a [trouble.landmark]. It also damages the index of topics.
 func (f *trouble) rot() {
-	for _, p := range f.some(f.with(fragile)) {
+	for _, p := range f.someFragile(2) {
 		if f.r.IntN(2) == 0 { // that moves its recent writes to the segments
 			f.stopInOrder([]*process{p})
 			f.supervise()
@@ -281,7 +326,7 @@ func readStart(path string, size int) []byte {
 
 // putBack replaces a store by a copy from a moment ago.
 func (f *trouble) putBack() {
-	p := oneOf(f.r, f.with(fragile)...)
+	p := f.someFragile(1)[0]
 	restore := f.backUp(p)
 	f.pause(0, time.Second)
 	p.rolledBack = true
@@ -291,7 +336,7 @@ func (f *trouble) putBack() {
 // putBackInAStall does that while all peers hear the node, and not each other. So it has spoken in epochs that stay open, and
 // has no excuse for contradicting itself.
 func (f *trouble) putBackInAStall() {
-	p := oneOf(f.r, f.with(fragile)...)
+	p := f.someFragile(1)[0]
 	thaw := f.hold(frozen, p)
 	restore := f.backUp(p)
 	f.pause(short, 5*short)
@@ -299,7 +344,7 @@ func (f *trouble) putBackInAStall() {
 	for _, a := range f.members {
 		for _, b := range f.members {
 			if a != p && b != p {
-				links = append(links, link{a.plug, b.plug})
+				links = append(links, link{a, b})
 			}
 		}
 	}
@@ -325,7 +370,7 @@ func (f *trouble) backUp(p *process) (restore func()) {
 }
 
 func (f *trouble) loseStore() {
-	victims := f.some(f.with(fragile))
+	victims := f.someFragile(2)
 	f.note("delete the store of %s", names(victims))
 	defer f.hold(down, victims...)()
 	for _, p := range victims {
@@ -350,8 +395,7 @@ func (f *trouble) twins() {
 		f.snapshot(p, p.home, dir)
 		setConfig(f.t, dir, "api", api)
 		f.nodes = append(f.nodes, &daemon{home: dir, url: "http://" + api})
-		twin := f.adopt(f.nodes[len(f.nodes)-1], fmt.Sprint("twin", len(f.nodes)), byzantine)
-		f.plugIn(twin, p.public)
+		twin := f.adopt(f.nodes[len(f.nodes)-1], fmt.Sprint("twin", len(f.nodes)), p.settings, p.place, p.public)
 		p.liar.twins.Store(&[]string{p.url, twin.url})
 		pairs = append(pairs, [2]*process{p, twin})
 	}
@@ -382,68 +426,17 @@ func (f *trouble) twins() {
 	for _, pair := range pairs {
 		p, twin := pair[0], pair[1]
 		f.hold(down, twin)
-		f.network.disconnect(twin.plug)
+		twin.public = ""
 		p.liar.twins.Store(&[]string{p.url})
 	}
 	mend()
 }
 
-// changeMembers makes the operators want a change. It comes whenever the cluster gets to it, at the latest in [trial.awaitAll].
-func (f *trouble) changeMembers() {
-	if f.workload.oldRules.Load() {
-		f.beginUpgrade(f.r)
+// changeLies gives the Byzantine nodes other ways to treat their peers. These last.
+func (f *trouble) changeLies() {
+	for _, p := range f.with(byzantine) {
+		p.Lies = drawLies(f.r)
+		f.note("%s lies: %+v", p.name, p.Lies)
+		f.tellKnobs(p)
 	}
-	args, operators := []string{oneOf(f.r, "renew", "replace", "add")}, slices.Clone(f.members)
-	var leaver, newcomer *process
-	switch last := len(f.members) - 1; {
-	case args[0] == "add" && last == len(f.roles):
-		leaver, args = f.members[last], []string{"remove", fmt.Sprint(last)}
-		f.members = f.members[:last]
-	case args[0] == "add":
-		newcomer = f.newcomer(&args)
-		f.members = append(f.members, newcomer)
-	case args[0] == "replace":
-		leaver = oneOf(f.r, f.with(plain)...)
-		place := slices.Index(f.members, leaver)
-		args = append(args, fmt.Sprint(place))
-		newcomer = f.newcomer(&args)
-		f.members[place] = newcomer
-	}
-	if f.r.IntN(3) == 0 {
-		args = slices.Insert(args, 1, "--keep-key")
-	}
-	if f.r.IntN(2) == 0 && len(f.with(plain)) == len(f.members) { // the others have to follow
-		operators = someOf(f.r, len(operators)-(len(operators)-1)/3, slices.DeleteFunc(operators, func(p *process) bool { return p == leaver }))
-	}
-	f.want(operators, args...)
-	if newcomer != nil {
-		correct := operators[slices.IndexFunc(operators, func(p *process) bool { return p.role != byzantine })]
-		command(f.t, "join", "--home", newcomer.home, filepath.Join(correct.home, home.ChangeFile))
-	}
-	if leaver != nil {
-		leaver.leaves = true
-	}
-	f.supervise()
-}
-
-// want runs abad member for some operators.
-func (t *trial) want(operators []*process, args ...string) {
-	t.note("abad member %.40s, by %s", strings.Join(args, " "), names(operators))
-	for _, p := range operators {
-		command(t.t, slices.Concat([]string{"member", args[0], "--home", p.home}, args[1:])...)
-	}
-	t.era++
-}
-
-// newcomer makes the home of a new member, and adds its card to a command line.
-func (t *trial) newcomer(args *[]string) *process {
-	card := (&members{cluster: t.cluster}).newcomer()
-	*args = append(*args, card)
-	d := t.nodes[len(t.nodes)-1]
-	t.mountDisk(d.home)
-	p := t.adopt(d, fmt.Sprint("new", len(t.nodes)), plain)
-	public, _, _ := strings.Cut(card, "/")
-	t.plugIn(p, public)
-	t.configureRetention(p)
-	return p
 }

@@ -60,6 +60,7 @@ type value struct {
 	after sighting // when it was first submitted
 
 	id       batch.ValueID // zero until it is known
+	timeless bool          // the id shows no age. It never expires, and the value can repeat once the log has forgotten it
 	refusal  error         // the last one
 	possible bool          // some submission was not refused for certain
 }
@@ -144,7 +145,9 @@ func (h *history) logged(v *value) bool {
 // placed records that a value is at a position.
 func (h *history) placed(by string, v *value, at client.Position) {
 	h.claim("agreement", "the text at "+at.String(), v.label, by)
-	h.claim("exactly once", v.place(), at.String(), by)
+	if !v.timeless || !h.logged(v) {
+		h.claim("exactly once", v.place(), at.String(), by)
+	}
 	if at.Before(v.after.end) {
 		h.violate("order", "%s is at %s, and was submitted when the log had reached %v", v.label, at, v.after)
 	}

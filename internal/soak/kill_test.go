@@ -1,7 +1,9 @@
 package soak
 
 import (
+	"slices"
 	"testing"
+	"time"
 
 	"abad/bft"
 	"abad/ledger"
@@ -10,7 +12,17 @@ import (
 // A trial that needs nothing but the released program: nodes are killed, one, some or all at once.
 func TestKillLoop(t *testing.T) {
 	t.Parallel()
+	p := plan{Seed: seed(t), Rules: bft.NewestRules, Window: ledger.DefaultEpochs, Pace: 15 * time.Millisecond}
+	p.Nodes = slices.Repeat([]settings{{Role: plain, Delays: []time.Duration{0}}}, 4)
+	for _, o := range slices.Concat(logClients.operations, topicClients.operations) {
+		if o.kind != manyNamesKind {
+			p.Load = append(p.Load, o.kind)
+		}
+	}
+	for i := range uint64(2) {
+		p.Rounds = append(p.Rounds, round{Steps: []step{{Fault: killFault.name, Seed: p.Seed + i, moment: moment{After: 5 * short}}}})
+	}
 	total := tally{}
-	runTrial(t, plan{seed: seed(t), roles: plainRoles(4), rules: bft.NewestRules, window: ledger.DefaultEpochs, rounds: 2, faults: []fault{killFault}}, false, total)
+	runProcesses(t, p, false, total)
 	t.Log(total)
 }

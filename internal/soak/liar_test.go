@@ -7,7 +7,6 @@ import (
 	"log"
 	"math/rand/v2"
 	"net/http"
-	"net/http/httptest"
 	"net/http/httputil"
 	"net/url"
 	"strings"
@@ -15,6 +14,7 @@ import (
 	"testing"
 
 	"abad/api"
+	"abad/internal/soak/knobs"
 )
 
 // lyingAPI is the API of a Byzantine node. Each request goes to one of its twins, and every second answer is false. It forges
@@ -27,7 +27,7 @@ type lyingAPI struct {
 func newLiar(t *testing.T, node string) *lyingAPI {
 	l := &lyingAPI{}
 	l.twins.Store(&[]string{node})
-	server := httptest.NewServer(&httputil.ReverseProxy{
+	server := &http.Server{Handler: &httputil.ReverseProxy{
 		Rewrite: func(r *httputil.ProxyRequest) {
 			twins := *l.twins.Load()
 			to, _ := url.Parse(twins[rand.IntN(len(twins))])
@@ -37,9 +37,11 @@ func newLiar(t *testing.T, node string) *lyingAPI {
 		ModifyResponse: falsify,
 		ErrorLog:       log.New(io.Discard, "", 0),
 		ErrorHandler:   func(http.ResponseWriter, *http.Request, error) { panic(http.ErrAbortHandler) },
-	})
-	t.Cleanup(func() { server.CloseClientConnections(); server.Close() })
-	l.url = server.URL
+	}}
+	listener := must(knobs.Here().Listen("127.0.0.1:0"))
+	go server.Serve(listener)
+	t.Cleanup(func() { server.Close() })
+	l.url = "http://" + listener.Addr().String()
 	return l
 }
 

@@ -1,80 +1,98 @@
 package soak
 
 import (
-	"bytes"
 	"cmp"
-	"encoding/json"
 	"errors"
 	"fmt"
-	"os"
+	"maps"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"slices"
-	"strconv"
-	"syscall"
+	"strings"
 	"testing"
 	"time"
 
 	"abad/client"
 	"abad/coin"
+	"abad/internal/access"
 	"abad/internal/home"
+	"abad/internal/pace"
 	"abad/internal/proctest"
 	"abad/internal/soak/knobs"
-	"abad/net/nettest"
+	"abad/internal/wire"
 )
 
 // process is a daemon in a trial. Faults overlap, so it counts those that keep it down or frozen.
 type process struct {
 	*daemon
 	*target
-	index  int // in the cluster
-	role   role
-	public string // its address in the roster
-	plug   *plug
-	liar   *lyingAPI // if it is Byzantine
+	settings
+	index   int // in the cluster
+	place   int // in the roster, in all its eras; -1 for a follower
+	role    role
+	public  string    // its address in the roster; "" for a follower
+	sources []string  // of a follower
+	liar    *lyingAPI // if it is Byzantine
+	run     run       // nil: it is down
 
 	down, frozen int
-	stopped      bool // it has got SIGSTOP
+	isolated     int
+	stopped      bool          // its run is frozen
+	clockError   time.Duration // besides that of its settings
 	leaves       bool
-	prunes       bool
 	stores       int  // how many it has lost
 	damaged      bool // bytes of its store were changed
 
 	// Since all were last back:
+	joins      bool
+	recovering bool // a fault has taken or changed its store, or is about to
 	rotten     bool // bytes were changed
 	rolledBack bool
 	edited     []question // in a backup that it has restored
 	wasAway    bool       // peers may not have heard it
 
 	// How much of its log [trial.checkRun] and [trial.checkLogs] have read.
-	runsRead, blamesRead int
+	runsRead, checked int
 }
 
 // adopt makes a process of a daemon, which is not started yet.
-func (t *trial) adopt(d *daemon, name string, role role) *process {
-	p := &process{daemon: d, index: slices.Index(t.nodes, d), role: role}
-	d.log = filepath.Join(t.dir, name+".log")
-	d.host = p.commandLine("start")
+func (t *trial) adopt(d *daemon, name string, s settings, place int, public string) *process {
+	p := &process{daemon: d, settings: s, index: slices.Index(t.nodes, d), place: place, role: s.Role, public: public}
+	d.log, d.client = filepath.Join(t.dir, name+".log"), must(client.New(client.Config{URL: d.url, Token: string(operatorToken)}))
 	url := d.url
-	if role == byzantine {
+	if p.role == byzantine {
 		p.liar = newLiar(t.t, d.url)
 		url = p.liar.url
 	}
 	p.target = newTarget(t.t, t.keys[0], name, url)
-	p.faulty, p.store = role == byzantine, name
-	t.setClock(p, 0)
+	p.faulty.Store(p.role == byzantine)
+	p.store = name
+	t.backend.provide(p)
+	t.tellKnobs(p)
 	t.processes = append(t.processes, p)
 	return p
 }
 
-func (p *process) commandLine(verb string, flags ...string) []string {
-	return append([]string{"env", knobs.Env + "=" + p.knobsFile(), program, verb, "--home", p.home}, flags...)
+// configure writes the settings of a process into its new home.
+func (t *trial) configure(p *process) {
+	store := p.Retain.lines()
+	if p.Scrub > 0 {
+		store = append(store, fmt.Sprintf(`scrub = "%vs"`, p.Scrub.Seconds()))
+	}
+	setStore(t.t, p.home, strings.Join(store, "\n"))
+	addSetting(t.t, p.home, "limits", fmt.Sprintf("batch_target = %d\nmember_bytes = %d", p.BatchTarget, p.Quota))
+	if t.Tokens {
+		t.must(home.AcceptToken(filepath.Join(p.home, home.TokensFile), "operator", access.Operate, operatorToken))
+	}
 }
 
 func newTarget(t *testing.T, key *coin.PublicKey, name string, urls ...string) *target {
+	return newTargetWith(t, operatorToken, key, name, urls...)
+}
+
+func newTargetWith(t *testing.T, token access.Token, key *coin.PublicKey, name string, urls ...string) *target {
 	open := func(fresh bool) *client.Client {
-		c, err := client.New(client.Config{URL: urls[0], Others: urls[1:], Key: key, Records: true, Fresh: fresh})
+		c, err := client.New(client.Config{URL: urls[0], Others: urls[1:], Token: string(token), Key: key, Records: true, Fresh: fresh})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -84,24 +102,24 @@ func newTarget(t *testing.T, key *coin.PublicKey, name string, urls ...string) *
 	return &target{name: name, plain: open(false), fresh: open(true), key: key}
 }
 
-// plugIn makes a node listen behind its address in the roster.
-func (t *trial) plugIn(p *process, public string) {
-	private := nettest.FreeAddrs(t.t, 1)[0]
-	setConfig(t.t, p.home, "listen", private)
-	p.public, p.plug = public, t.network.connect(public, private)
-}
+func (p *process) data() string { return filepath.Join(p.home, home.DataDir) }
+func (p *process) isAway() bool { return p.down > 0 || p.isolated > 0 }
+func (p *process) prunes() bool { return p.Retain.Blocks > 0 }
 
-func (p *process) knobsFile() string { return p.home + ".knobs" }
-func (p *process) data() string      { return filepath.Join(p.home, home.DataDir) }
+// rosterFile is the cluster.toml of a follower.
+func (p *process) rosterFile() string { return p.home + ".toml" }
 
-func (t *trial) setClock(p *process, ahead time.Duration) {
-	repeats := p.role == byzantine && !t.workload.oldRules.Load() // rules 1 do not prevent it
-	if repeats && t.seed%2 == 0 {                                 // with stale headers of others, that sets a block's clock back
-		ahead -= time.Hour
+func (t *trial) tellKnobs(p *process) {
+	k := knobs.Knobs{Limits: t.Limits, Clock: p.Clock + p.clockError, Byzantine: p.faulty.Load(), Lies: p.Lies, Archived: t.archivedFile()}
+	k.Repeats = k.Byzantine && !t.workload.oldRules.Load() // rules 1 do not prevent it
+	if k.Repeats && t.Seed%2 == 0 {                        // with stale headers of others, that sets a block's clock back
+		k.Clock -= time.Hour
 	}
-	data, _ := json.Marshal(knobs.Knobs{Limits: t.limits, Clock: ahead, Byzantine: p.role == byzantine, Repeats: repeats, Archived: t.archivedFile()})
-	t.must(os.WriteFile(p.knobsFile()+".new", data, 0o600))
-	t.must(os.Rename(p.knobsFile()+".new", p.knobsFile()))
+	if t.needsEverybody && p.role == byzantine { // it is free to withhold its approval, and then the trial would have no change
+		k.Lies.Answers = maps.Clone(k.Lies.Answers)
+		delete(k.Lies.Answers, wire.AskLinks)
+	}
+	t.backend.setKnobs(p, k)
 }
 
 func (t *trial) must(err error) {
@@ -120,34 +138,36 @@ func (t *trial) shell(args ...string) {
 func (t *trial) supervise() {
 	for _, p := range t.processes {
 		p.wasAway = p.wasAway || p.down > 0 || p.frozen > 0
-		if p.proc != nil {
-			select {
-			case <-p.proc.Ended:
-				err := p.proc.Wait()
-				p.proc = nil
-				t.ended(p, err)
-			default:
-			}
+		if p.run != nil && pace.Closed(p.run.ended()) {
+			err := p.run.wait()
+			p.run = nil
+			t.ended(p, err)
 		}
 		if p.down > 0 {
-			t.kill(p.index)
+			p.kill()
 			continue
 		}
-		if p.proc == nil {
+		if p.run == nil {
 			t.checkRun(p, nil)
-			t.start(p.index)
-			p.stopped = false
+			p.run, p.stopped = t.backend.start(p), false
 		}
 		if frozen := p.frozen > 0; frozen != p.stopped {
-			p.proc.Signal(map[bool]syscall.Signal{true: syscall.SIGSTOP, false: syscall.SIGCONT}[frozen]) // it may just have ended
+			p.run.setFrozen(frozen)
 			p.stopped = frozen
 		}
 	}
 }
 
+func (p *process) kill() {
+	if p.run != nil {
+		p.run.kill()
+		p.run = nil
+	}
+}
+
 // ended judges a process that has ended by itself.
 func (t *trial) ended(p *process, err error) {
-	if p.leaves && logSays(t.t, p.daemon, "this node is no longer a member") {
+	if p.role == departed || p.leaves && logSays(t.t, p.daemon, "this node is no longer a member") {
 		p.down++
 		return
 	}
@@ -178,88 +198,23 @@ func (t *trial) hold(counter func(*process) *int, list ...*process) (release fun
 	return func() { count(-1) }
 }
 
-func down(p *process) *int   { return &p.down }
-func frozen(p *process) *int { return &p.frozen }
+func down(p *process) *int     { return &p.down }
+func isolated(p *process) *int { return &p.isolated }
+func frozen(p *process) *int   { return &p.frozen }
 
 // snapshot copies a directory of a process as it is at one moment.
 func (t *trial) snapshot(p *process, from, to string) {
 	defer t.hold(frozen, p)()
 	t.await("a frozen process", func() error {
-		if p.proc == nil {
-			return nil
-		}
-		threads, _ := filepath.Glob(fmt.Sprintf("/proc/%d/task/*/stat", p.proc.Pid))
-		for _, thread := range threads {
-			if stat, err := os.ReadFile(thread); err == nil && !bytes.Contains(stat, []byte(") T ")) {
-				return fmt.Errorf("%s runs", p.name)
-			}
+		if p.run != nil && !p.run.standsStill() {
+			return fmt.Errorf("%s runs", p.name)
 		}
 		return nil
 	})
 	t.shell("cp", "-a", from, to)
 }
 
-// diskSize is nominal: a tmpfs takes only the memory that is used.
-const diskSize = 16 << 30
-
-// mountDisk puts a home on a file system of its own.
-func (t *trial) mountDisk(dir string) {
-	t.must(os.Rename(dir, dir+".new"))
-	t.must(os.Mkdir(dir, 0o700))
-	t.shell("mount", "-t", "tmpfs", "-o", fmt.Sprint("mode=700,size=", int64(diskSize)), "none", dir)
-	t.mounts = append(t.mounts, dir)
-	t.shell("cp", "-a", dir+".new/.", dir)
-}
-
 // leaveFree shrinks or grows the disk of a process.
 func (t *trial) leaveFree(p *process, free int64) {
-	t.await("another size of the disk", func() error { // the node may write meanwhile
-		var disk syscall.Statfs_t
-		t.must(syscall.Statfs(p.home, &disk))
-		size := int64(disk.Blocks-disk.Bfree)*int64(disk.Bsize) + free
-		return exec.Command("mount", "-o", fmt.Sprint("remount,size=", size), "--options-source", "disable", "none", p.home).Run()
-	})
-}
-
-var (
-	blame = regexp.MustCompile(`(?m)^.*(?:peer misbehaves|a member violated the protocol|a member does what no correct one does).* peer=(\d+).*$`)
-	crash = regexp.MustCompile(`(?m)^(?:panic|fatal error): .*$`)
-)
-
-// unread returns the whole lines of the log after so many bytes, and counts them too.
-func (p *process) unread(read *int) []byte {
-	log, _ := os.ReadFile(p.log) // there is none before the first start
-	log = log[*read : bytes.LastIndexByte(log, '\n')+1]
-	*read += len(log)
-	return log
-}
-
-// checkRun judges the last run of a process. exit is nil unless that has ended by itself.
-func (t *trial) checkRun(p *process, exit error) {
-	log := p.unread(&p.runsRead)
-	at := crash.FindIndex(log)
-	t.h.locked(func() {
-		switch {
-		case p.faulty:
-		case at != nil:
-			t.h.violate("limits", "%s: %s", p.name, log[at[0]:at[1]])
-		case exit != nil:
-			t.h.violate("recovery", "%s has ended by itself: %v\n%s", p.name, exit, log[max(0, len(log)-500):])
-		}
-	})
-}
-
-// checkLogs looks for correct nodes that others have caught in a contradiction. A node that was rolled back may contradict
-// only what it has told a peer that was away: any other would have shown it its stamp. A process that is not plain keeps its
-// number in all eras.
-func (t *trial) checkLogs() {
-	for _, p := range t.processes {
-		for _, found := range blame.FindAllSubmatch(p.unread(&p.blamesRead), -1) {
-			peer, _ := strconv.Atoi(string(found[1]))
-			if p.faulty || peer < len(t.members) && (t.members[peer].faulty || t.members[peer].rolledBack && p.wasAway) {
-				continue
-			}
-			t.h.locked(func() { t.h.violate("recovery", "%s blames a correct node: %s", p.name, found[0]) })
-		}
-	}
+	t.await("another size of the disk", func() error { return t.backend.leaveFree(p, free) })
 }

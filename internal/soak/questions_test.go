@@ -89,7 +89,7 @@ func (w *workload) offer(ctx context.Context, r *rand.Rand, q question, members 
 	var offering sync.WaitGroup
 	defer offering.Wait()
 	for _, to := range members {
-		answer := oneOf(r, answers...) != to.faulty
+		answer := oneOf(r, answers...) != to.faulty.Load()
 		offering.Go(func() {
 			if err := w.answer(ctx, to, q, answer); q.isVote && hasCode(err, api.CodeAlreadySaid) {
 				w.answer(ctx, to, q, !answer)
@@ -110,7 +110,7 @@ func (w *workload) answer(ctx context.Context, to *target, q question, answer bo
 		if !slices.Contains(w.questions, q) {
 			w.questions = append(w.questions, q)
 		}
-		if !to.faulty {
+		if !to.faulty.Load() {
 			w.h.offers[o]++
 		}
 	})
@@ -166,8 +166,8 @@ type openVote struct {
 }
 
 // beginUpgrade leaves split and unanimous votes open. The clients add some that are further along.
-func (t *trial) beginUpgrade(r *rand.Rand) {
-	n := len(t.members)
+func (t *trial) beginUpgrade() {
+	r, n := rand.New(rand.NewPCG(t.Seed, 6)), len(t.members)
 	for number, votes := range [][2]bool{{true, true}, {false, false}, {true, false}, {false, true}} {
 		q := question{fmt.Sprint("open vote ", number), true}
 		for i, p := range someOf(r, n-(n-1)/3-1, t.with(plain)) {
@@ -195,7 +195,7 @@ func (t *trial) endUpgrade() {
 		}
 	}
 	for _, p := range t.with(byzantine) {
-		t.setClock(p, 0)
+		t.tellKnobs(p)
 		t.total[liarsUpgrade]++
 	}
 }

@@ -41,14 +41,17 @@ type victim struct {
 func scrubOften(t *testing.T, dir string) { setStore(t, dir, `scrub = "1s"`) }
 
 // setStore adds a line to the settings of a store.
-func setStore(t *testing.T, dir, line string) {
+func setStore(t *testing.T, dir, line string) { addSetting(t, dir, "store", line) }
+
+func addSetting(t *testing.T, dir, table, line string) {
+	table = "[" + table + "]\n"
 	t.Helper()
 	path := filepath.Join(dir, home.ConfigFile)
 	data, err := os.ReadFile(path)
-	if !bytes.Contains(data, []byte("[store]\n")) {
-		data = append(data, "[store]\n"...)
+	if !bytes.Contains(data, []byte(table)) {
+		data = append(data, table...)
 	}
-	if err := errors.Join(err, os.WriteFile(path, bytes.Replace(data, []byte("[store]\n"), []byte("[store]\n"+line+"\n"), 1), 0o600)); err != nil {
+	if err := errors.Join(err, os.WriteFile(path, bytes.Replace(data, []byte(table), []byte(table+line+"\n"), 1), 0o600)); err != nil {
 		t.Fatal(err)
 	}
 }
@@ -111,7 +114,9 @@ func (v *victim) daemon() *daemon { return v.cluster.nodes[0] }
 
 // get returns status 0 if there is no whole answer.
 func get(url string) (status int, body string) {
-	resp, err := (&http.Client{Timeout: patience}).Get(url)
+	req := must(http.NewRequest(http.MethodGet, url, nil))
+	req.Header.Set("Authorization", "Bearer "+string(operatorToken))
+	resp, err := (&http.Client{Timeout: patience}).Do(req)
 	if err != nil {
 		return 0, err.Error()
 	}

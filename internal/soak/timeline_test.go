@@ -48,7 +48,7 @@ func (t *trial) timeline() []byte {
 	}
 	fmt.Fprintf(&b, `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 1000 %.0f" font-family="sans-serif" font-size="12">`+
 		`<rect width="100%%" height="100%%" fill="white"/>`+"\n", bottom+50)
-	text(10, 18, "start", t.plan.String())
+	text(10, 18, "start", t.title())
 	for i, name := range rows {
 		text(left-8, 44+row*float64(i), "end", name)
 	}

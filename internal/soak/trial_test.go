@@ -6,41 +6,33 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"iter"
 	"math"
 	"math/rand/v2"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
-	"strings"
 	"sync"
 	"testing"
 	"time"
 
 	"abad/bft"
-	"abad/client"
 	"abad/coin"
 	"abad/internal/home"
 	"abad/net/nettest"
 	"abad/topic"
 )
 
-// keepEnv names a directory for the logs and the timeline of each trial. Without it, only those of a failure are kept.
-const keepEnv = "ABAD_SOAK_KEEP"
-
-// violation begins each line that reports a broken promise.
-const violation = "violation of "
-
-// trial is one cluster of real daemons under a workload, through the rounds of faults of a plan.
+// trial is one cluster of daemons under a workload, through the rounds of faults of a plan.
 type trial struct {
 	*cluster
 	plan
-	dir      string // for logs and the timeline
-	h        *history
-	workload *workload
-	network  *network
-	mounts   []string
+	backend    backend
+	dir        string // for logs, the story and the timeline
+	h          *history
+	workload   *workload
+	network    *network
+	tokens     tokens
+	background sync.WaitGroup
 
 	processes []*process // all that there have been
 	members   []*process // in the order of the roster, of the next era if that is wanted
@@ -49,11 +41,14 @@ type trial struct {
 	fills     bool              // the follower has the archive among its sources
 	era       uint64            // that the cluster is in, or on its way to
 	keys      []*coin.PublicKey // by era
+	rules     bft.Rules         // of the last of these
 	open      []openVote
+	// needsEverybody says that the pending change cannot begin without f members: they must approve it, or show their version.
+	needsEverybody bool
 
 	total tally
 	spans []span
-	notes bytes.Buffer
+	story *os.File
 }
 
 // tally counts what trials have done.
@@ -66,102 +61,118 @@ const (
 	liarsUpgrade   = "upgrades with a Byzantine node"
 )
 
-// runTrial fails the test if a promise is broken. ownDisks gives each home a file system that can be filled.
-func runTrial(test *testing.T, p plan, ownDisks bool, total tally) {
-	test.Log(p)
-	t := &trial{cluster: newCluster(test, len(p.roles)), plan: p, h: newHistory(), network: newNetwork(test), era: 1, total: total}
+// runTrial fails the test if a promise is broken. It leaves its files in dir.
+func runTrial(test *testing.T, p plan, newBackend func(*trial) backend, dir string, total tally) {
+	t := &trial{cluster: newCluster(test, len(p.Nodes)), plan: p, dir: dir, h: newHistory(), network: newNetwork(), era: 1, rules: p.Rules, total: total}
+	t.backend, t.story = newBackend(t), must(os.Create(filepath.Join(dir, storyFile)))
 	t.workload = newWorkload(t.h, (&members{cluster: t.cluster}).roster(0).Cluster)
-	t.workload.early = cmp.Or(p.limits.Values, 300) / 3
-	if keep := os.Getenv(keepEnv); keep != "" {
-		t.must(os.MkdirAll(keep, 0o700))
-	}
-	var err error
-	t.dir, err = os.MkdirTemp(os.Getenv(keepEnv), fmt.Sprintf("abad-soak-%d-nodes-seed-%d-", len(p.roles), p.seed))
-	t.must(err)
+	t.workload.early = cmp.Or(p.Limits.Values, 300) / 3
+	t.workload.oldRules.Store(p.Rules < 2)
 	defer t.report()
-	t.workload.oldRules.Store(p.rules < 2)
-	t.setUp(ownDisks)
+	t.setUp()
 	t.awaitAll()
 
+	defer t.background.Wait()
 	ctx, cancel := context.WithCancel(context.Background())
-	var running sync.WaitGroup
-	running.Go(func() { t.workload.run(ctx, p.seed, logClients) })
-	running.Go(func() { t.workload.run(ctx, p.seed, topicClients) })
-	stop := func() { cancel(); running.Wait() }
-	defer stop()
-	if p.retain > 0 {
-		running.Go(func() { t.watchArchive(ctx) })
-		t.await("the first pruning", func() error { return prunedPast(1, t.members) })
+	defer cancel()
+	if p.prunes() {
+		t.background.Go(func() { t.watchArchive(ctx) })
 	}
-	r := rand.New(rand.NewPCG(p.seed, 1))
-	for round, calm := 0, true; round < p.rounds; round++ {
-		drawn := t.drawRound(r)
-		changes := slices.ContainsFunc(drawn, func(f fault) bool { return f.name == changeFault.name })
-		if (changes || drawn[0].part == everything) && !calm {
-			t.awaitAll()
-		}
-		t.round(r, drawn)
-		if calm = r.IntN(3) > 0 || uint64(len(t.keys)) < t.era || round == p.rounds-1; calm {
-			t.awaitAll()
-		}
-	}
-	if t.workload.oldRules.Load() || t.rules < bft.NewestRules && t.era == 1 {
-		t.round(r, []fault{changeFault})
-		t.awaitAll()
-	}
-	if len(t.with(fragile)) > 0 { // a node that has lost its store votes on names only in the next era
-		t.want(t.members, "renew")
-		t.awaitAll()
-	}
-	stop()
-	t.conclude(r)
+	stopClients := t.startClients()
+	defer stopClients()
+	t.awaitBlock(p.Age)
+	t.playRounds()
+	stopClients()
+	t.conclude(rand.New(rand.NewPCG(p.Seed, 1)))
 }
 
-func (t *trial) setUp(ownDisks bool) {
+func (t *trial) startClients() (stop func()) {
+	ctx, cancel := context.WithCancel(context.Background())
+	var running sync.WaitGroup
+	running.Go(func() { t.workload.run(ctx, t.plan, logClients) })
+	running.Go(func() { t.workload.run(ctx, t.plan, topicClients) })
+	running.Go(func() { t.workload.hurry(ctx, t.Seed) })
+	if t.Tokens {
+		t.tokens.r = rand.New(rand.NewPCG(t.Seed, 2))
+	}
+	return func() {
+		t.tokens.r = nil
+		cancel()
+		running.Wait()
+	}
+}
+
+// playRounds returns when all correct nodes are back.
+func (t *trial) playRounds() {
+	calm := true
+	play := func(r round) {
+		alone := faultNamed(r.Steps[0].Fault).part == everything
+		if (alone || r.has(changeFault)) && !calm {
+			t.awaitAll()
+		}
+		if r.has(changeFault) {
+			t.prepareChange()
+		}
+		t.play(r)
+		if calm = r.Calm || r.has(changeFault); calm {
+			t.awaitAll()
+		}
+	}
+	upgrade := round{Steps: []step{{Fault: changeFault.name, Seed: t.Seed}}}
+	for _, r := range t.Rounds {
+		if t.rules == 1 && (r.has(departureFault) || r.has(changeFault) && r.has(outageFault)) { // the upgrade needs everybody
+			play(upgrade)
+		}
+		play(r)
+	}
+	if t.rules == 1 {
+		play(upgrade)
+	}
+	if !calm {
+		t.awaitAll()
+	}
+	// A node that has lost its store votes on names only in the next era.
+	if slices.ContainsFunc(t.with(plain, fragile), func(p *process) bool { return p.stores > 0 }) {
+		t.want(t.with(plain, fragile), "renew")
+		t.awaitAll()
+	}
+	t.awaitBlock(t.end().Block + leastRetain)
+}
+
+func (t *trial) setUp() {
 	first, err := home.ReadRoster(filepath.Join(t.nodes[0].home, home.ClusterFile))
 	t.must(err)
-	first.Window, first.Rules = t.window, t.rules
+	first.Window, first.Rules = t.Window, t.Rules
 	t.keys = append(t.keys, first.Group.PublicKey())
-	r := rand.New(rand.NewPCG(t.seed, 2))
-	for i, role := range t.roles {
+	for i, s := range t.Nodes {
 		d := t.nodes[i]
 		t.must(os.WriteFile(filepath.Join(d.home, home.ClusterFile), first.Encode(), 0o600))
-		if share := filepath.Join(d.home, home.CoinKeyFile); t.rules < bft.NewestRules { // its first line names the rules
+		if share := filepath.Join(d.home, home.CoinKeyFile); t.Rules < bft.NewestRules { // its first line names the rules
 			data, err := os.ReadFile(share)
-			first := map[bft.Rules]string{2: "format 3\n"}[t.rules]
+			first := map[bft.Rules]string{2: "format 3\n"}[t.Rules]
 			t.must(errors.Join(err, os.WriteFile(share, append([]byte(first), data[bytes.IndexByte(data, '\n')+1:]...), 0o600)))
 		}
-		if ownDisks {
-			t.mountDisk(d.home)
-		}
-		p := t.adopt(d, fmt.Sprint("node", i), role)
-		t.plugIn(p, first.Nodes[i].Addr)
-		t.configureRetention(p)
-		if role == fragile && r.IntN(2) == 0 {
-			scrubOften(t.t, d.home)
-		}
+		p := t.adopt(d, fmt.Sprint("node", i), s, i, first.Nodes[i].Addr)
+		t.configure(p)
 		t.members = append(t.members, p)
 	}
-	t.follower = t.newFollower("follower", first, ownDisks)
-	if t.archive = t.follower; t.retain > 0 {
-		t.archive = t.newFollower("archive", first, ownDisks)
+	t.follower = t.newFollower("follower", first, t.Follower)
+	if t.archive = t.follower; t.prunes() {
+		t.archive = t.newFollower("archive", first, retention{})
 	}
 	t.tellAddresses()
 }
 
-func (t *trial) newFollower(name string, first home.Roster, ownDisk bool) *process {
+func (t *trial) newFollower(name string, first home.Roster, retain retention) *process {
 	dir, port := filepath.Join(t.t.TempDir(), name), nettest.FreePorts(t.t, 1)
 	_, err := home.NewFollower(dir, port)
 	t.must(err)
-	if ownDisk {
-		t.mountDisk(dir)
-	}
-	t.must(os.WriteFile(dir+".toml", first.Encode(), 0o600))
 	d := &daemon{home: dir, url: fmt.Sprint("http://127.0.0.1:", port)}
-	d.client, err = client.New(client.Config{URL: d.url})
-	t.must(err)
 	t.nodes = append(t.nodes, d)
-	return t.adopt(d, name, follower)
+	p := t.adopt(d, name, settings{Role: follower, Retain: retain}, -1, "")
+	t.configure(p)
+	t.must(os.WriteFile(p.rosterFile(), first.Encode(), 0o600))
+	return p
 }
 
 // followers returns the follower, and then the archive if that is another process.
@@ -181,10 +192,9 @@ func (t *trial) tellSources() {
 		if p == t.follower && t.fills {
 			urls = append(urls, t.archive.url)
 		}
-		host := p.commandLine("follow", "--key", p.home+".toml", "--api", strings.Join(urls, ","))
-		if !slices.Equal(host, p.host) {
-			p.host = host
-			t.kill(p.index)
+		if !slices.Equal(urls, p.sources) {
+			p.sources = urls
+			p.kill()
 		}
 	}
 }
@@ -210,62 +220,11 @@ func (t *trial) tellAddresses() {
 	t.workload.targets.Store(&to)
 }
 
-// drawRound returns one to four faults. A change of members comes first.
-func (t *trial) drawRound(r *rand.Rand) (drawn []fault) {
-	var weighted []fault
-	for _, f := range t.faults {
-		if f.possible(t) {
-			weighted = append(weighted, slices.Repeat([]fault{f}, f.weight)...)
-		}
-	}
-	for range 1 + r.IntN(4) {
-		f := oneOf(r, weighted...)
-		switch {
-		case f.part == everything:
-			return []fault{f}
-		case slices.ContainsFunc(drawn, func(other fault) bool { return other.part == f.part }):
-		case f.name == changeFault.name:
-			drawn = slices.Insert(drawn, 0, f)
-		default:
-			drawn = append(drawn, f)
-		}
-	}
-	return drawn
-}
-
-// round injects faults at about the same time, and returns when all are over.
-func (t *trial) round(r *rand.Rand, drawn []fault) {
-	type turn struct {
-		due  time.Time
-		next func() (time.Duration, bool)
-	}
-	var turns []*turn
-	due := time.Now()
-	for _, f := range drawn {
-		own := rand.New(rand.NewPCG(t.seed, r.Uint64()))
-		next, _ := iter.Pull(func(yield func(time.Duration) bool) {
-			defer t.span(f.name)()
-			f.inject(&trouble{trial: t, r: own, sleep: func(d time.Duration) { yield(d) }})
-		})
-		turns, due = append(turns, &turn{due, next}), due.Add(between(r, time.Millisecond, 7*short))
-	}
-	for len(turns) > 0 {
-		first := slices.MinFunc(turns, func(a, b *turn) int { return a.due.Compare(b.due) })
-		for time.Now().Before(first.due) {
-			t.tick(time.Until(first.due))
-		}
-		if pause, more := first.next(); more {
-			first.due = time.Now().Add(pause)
-		} else {
-			turns = slices.DeleteFunc(turns, func(other *turn) bool { return other == first })
-		}
-	}
-}
-
 // tick lets a moment pass, and ends the trial at the first violation.
 func (t *trial) tick(most time.Duration) {
 	<-time.After(min(most, 50*time.Millisecond))
 	t.supervise()
+	t.rotateToken()
 	broken := false
 	t.h.locked(func() { broken = len(t.h.violations) > 0 })
 	if broken {
@@ -274,25 +233,26 @@ func (t *trial) tick(most time.Duration) {
 }
 
 // await waits for something that must happen without a person.
-func (t *trial) await(what string, check func() error) { t.awaitWith(t.tick, what, check) }
+func (t *trial) await(what string, check func() error) { t.awaitWith(t.tick, 2*patience, what, check) }
 
 // until is await for a fault. The other faults of the round go on meanwhile.
 func (f *trouble) until(what string, check func() error) {
-	f.awaitWith(func(pause time.Duration) { f.sleep(min(pause, short)) }, what, check)
+	f.awaitWith(func(pause time.Duration) { f.sleep(min(pause, short)) }, 2*patience, what, check)
 }
 
-func (t *trial) awaitWith(sleep func(time.Duration), what string, check func() error) {
-	for late, pause := time.Now().Add(2*patience), time.Millisecond; ; pause *= 2 {
+func (t *trial) awaitWith(sleep func(time.Duration), limit time.Duration, what string, check func() error) {
+	for late, pause := time.Now().Add(limit), time.Millisecond; ; pause *= 2 {
 		err := check()
 		if err == nil {
 			return
 		}
 		if time.Now().After(late) {
-			t.h.locked(func() { t.h.violate("progress", "waited in vain for %s, %v: %v", what, 2*patience, err) })
-			t.tellStatus()
+			t.violate("progress", "waited in vain for %s, %v: %v", what, limit, err)
 		}
-		pause = min(pause, time.Second)
-		sleep(pause)
+		pause = min(pause, 4*short)
+		for next := time.Now().Add(pause); time.Now().Before(next); {
+			sleep(time.Until(next))
+		}
 	}
 }
 
@@ -307,7 +267,7 @@ func (t *trial) try(what string, ask func(context.Context) error) {
 
 func (t *trial) submitAt(p *process) {
 	t.try("receipt from "+p.name, func(ctx context.Context) error {
-		return t.workload.sendNew(ctx, p.target, t.workload.newValue(rand.New(rand.NewPCG(t.seed, 3))))
+		return t.workload.sendNew(ctx, p.target, t.workload.newValue(rand.New(rand.NewPCG(t.Seed, 3))))
 	})
 }
 
@@ -343,21 +303,13 @@ func (t *trial) awaitAll() {
 		t.checkEdited(p)
 	}
 	t.await("end of the members that leave", func() error {
-		if i := slices.IndexFunc(t.processes, func(p *process) bool { return p.leaves && p.down == 0 }); i >= 0 {
+		if i := slices.IndexFunc(t.processes, func(p *process) bool { return p.leaves && p.down == 0 && p.role != departed }); i >= 0 {
 			return fmt.Errorf("%s runs", t.processes[i].name)
 		}
 		return nil
 	})
-	roster, err := home.ReadRoster(filepath.Join(t.with(plain)[0].home, home.ClusterFile))
-	t.must(err)
 	if uint64(len(t.keys)) < t.era {
-		t.keys = append(t.keys, roster.Group.PublicKey())
-	}
-	if t.era > 1 && roster.Rules < bft.NewestRules {
-		t.t.Fatalf("%sprogress: era %d still has protocol version %d", violation, t.era, roster.Rules)
-	}
-	if t.workload.upgrade.Load() {
-		t.endUpgrade()
+		t.enteredEra()
 	}
 	t.tellAddresses()
 	t.supervise()
@@ -367,13 +319,17 @@ func (t *trial) awaitAll() {
 	})
 	t.checkLogs()
 	for _, p := range t.processes {
-		p.rotten, p.rolledBack, p.wasAway = false, false, false
+		p.joins, p.recovering, p.rotten, p.rolledBack, p.wasAway = false, false, false, false, false
 	}
 }
 
 // conclude asks everybody for everything, when the clients have stopped.
 func (t *trial) conclude(r *rand.Rand) {
 	w, correct := t.workload, t.with(plain, fragile)
+	t.note("the clients have stopped")
+	t.h.accepted = slices.DeleteFunc(t.h.accepted, func(a *acceptance) bool { return a.by.faulty.Load() })
+	t.checkTokens()
+	t.checkPruning()
 	for _, q := range w.questions {
 		t.putQuestion(r, q, someOf(r, 2, correct)...)
 	}
@@ -382,13 +338,16 @@ func (t *trial) conclude(r *rand.Rand) {
 	}
 	for _, a := range t.h.accepted {
 		a.expired = a.expired || !slices.Contains(w.targets.Load().members, a.by)
-		if !a.expired && !t.h.logged(a.value) && !slices.ContainsFunc(a.probes, t.h.logged) {
+		if !a.expired && !a.timeless && !t.h.logged(a.value) && !slices.ContainsFunc(a.probes, t.h.logged) {
 			t.try("probe for "+a.label, func(ctx context.Context) error { return w.probe(ctx, a) })
 		}
 	}
-	topics := t.finishTopics(rand.New(rand.NewPCG(t.seed, 4)))
+	topics := t.finishTopics(rand.New(rand.NewPCG(t.Seed, 4)))
 	for _, p := range correct { // what it has accepted comes before
 		t.submitAt(p)
+	}
+	if _, simulated := t.backend.(*simulation); simulated {
+		t.checkLatency()
 	}
 	held, end := t.checkCopies(r), t.end().Block
 	t.h.conclude(held[t.archive])
@@ -400,67 +359,23 @@ func (t *trial) conclude(r *rand.Rand) {
 		t.checkBeacons(p, end)
 	}
 	t.supervise()
-	t.checkLogs()
 	t.retire(r, held, topics)
 	for _, p := range t.processes {
 		t.checkRun(p, nil)
 	}
+	t.checkLogs()
 }
 
-// lastWithoutTopics returns the last block before the upgrade, which is the first change of members.
-func (t *trial) lastWithoutTopics() uint64 {
-	if t.rules >= topic.Rules {
-		return 0
+// lastWithoutTopics returns the last block before the upgrade.
+func (t *trial) lastWithoutTopics() (last uint64) {
+	roster := t.roster()
+	if roster.Rules < topic.Rules {
+		return math.MaxUint64
 	}
-	roster, err := home.ReadRoster(filepath.Join(t.with(plain)[0].home, home.ClusterFile))
-	t.must(err)
-	return roster.Ended[0].Height
-}
-
-// note adds a line to the story of the trial.
-func (t *trial) note(format string, args ...any) {
-	fmt.Fprintf(&t.notes, "%s %8v %s\n", time.Now().Format("15:04:05.000"), t.h.now(), fmt.Sprintf(format, args...))
-}
-
-// report ends a trial. It keeps the logs, the story and the timeline if anybody may want them, and after a failure the homes too.
-func (t *trial) report() {
-	total := t.total
-	t.kill(t.all()...)
-	for _, v := range t.h.violations[:min(5, len(t.h.violations))] {
-		t.t.Error(violation + v)
-		t.note("%s", violation+v)
-	}
-	total["trials"]++
-	for _, a := range t.h.accepted {
-		if total[acceptedValues]++; !t.h.logged(a.value) {
-			total[acceptedValues+" that are not in the log"]++
+	for era, former := range roster.Former {
+		if former.Rules < topic.Rules {
+			last = roster.Ended[era].Height
 		}
 	}
-	for _, s := range t.spans {
-		total[s.name]++
-	}
-	for _, s := range t.workload.samples {
-		if total["operations"]++; s.answered {
-			total["answered: "+s.kind]++
-		}
-	}
-	err := errors.Join(
-		os.WriteFile(filepath.Join(t.dir, "story.txt"), t.notes.Bytes(), 0o600),
-		os.WriteFile(filepath.Join(t.dir, "timeline.svg"), t.timeline(), 0o600))
-	if t.t.Failed() {
-		for _, p := range t.processes {
-			err = errors.Join(err, exec.Command("cp", "-a", p.home, filepath.Join(t.dir, p.name)).Run())
-		}
-		t.t.Logf("logs, homes, story.txt and timeline.svg are in %s\nthe same faults again: ABAD_HUNT=1s ABAD_HUNT_SEED=%d go test ./internal/soak -run '^%s$'",
-			t.dir, t.seed, strings.Split(t.t.Name(), "/")[0])
-		t.nodes = nil // their logs are too long to show
-	} else if os.Getenv(keepEnv) == "" {
-		err = errors.Join(err, os.RemoveAll(t.dir))
-	}
-	for _, dir := range t.mounts {
-		err = errors.Join(err, exec.Command("umount", dir).Run())
-	}
-	if err != nil {
-		t.t.Error(err)
-	}
+	return last
 }

@@ -29,7 +29,7 @@ type target struct {
 	plain, fresh *client.Client
 	key          *coin.PublicKey // with which they check proofs
 	store        string          // see [request]; it has the lock of the history
-	faulty       bool            // nothing is promised about its answers
+	faulty       atomic.Bool     // nothing is promised about its answers
 }
 
 // targets are the addresses that clients know at some time.
@@ -44,8 +44,10 @@ type targets struct {
 type workload struct {
 	h        *history
 	targets  atomic.Pointer[targets]
-	oldRules atomic.Bool // some members may still have rules 1
-	upgrade  atomic.Bool // it is under way
+	guest    atomic.Pointer[target] // has a member token, which may be revoked; nil: there are none
+	wanted   atomic.Uint64          // see [workload.hurry]
+	oldRules atomic.Bool            // some members may still have rules 1
+	upgrade  atomic.Bool            // it is under way
 
 	// These have the lock of the history.
 	values    []*value
@@ -76,9 +78,9 @@ type operation struct {
 
 // clients begin operations at one pace.
 type clients struct {
-	stream     uint64 // of their random numbers
-	every      time.Duration
-	most       int // operations under way
+	stream     uint64        // of their random numbers
+	slower     time.Duration // times the pace of the plan
+	most       int           // operations under way
 	operations []operation
 	votes      bool // more often during the upgrade
 }
@@ -89,8 +91,7 @@ const (
 	afterFailure = time.Second
 )
 
-// The pace is what seven nodes keep up with on two cores.
-var logClients = clients{stream: 1 << 32, every: 15 * time.Millisecond, most: 40, operations: operations, votes: true}
+var logClients = clients{stream: 1 << 32, slower: 1, most: 40, operations: operations, votes: true}
 
 var operations = []operation{
 	{submitKind, 24, (*workload).submit},
@@ -117,21 +118,26 @@ var voting = operation{"vote", 1, (*workload).vote}
 var errIdle = errors.New("nothing to do")
 
 // run goes on until ctx ends, and waits for the last answers.
-func (w *workload) run(ctx context.Context, seed uint64, c clients) {
+func (w *workload) run(ctx context.Context, p plan, c clients) {
 	var weighted []operation
 	for _, o := range c.operations {
-		weighted = append(weighted, slices.Repeat([]operation{o}, o.weight)...)
+		if slices.Contains(p.Load, o.kind) {
+			weighted = append(weighted, slices.Repeat([]operation{o}, o.weight)...)
+		}
+	}
+	if len(weighted) == 0 {
+		return
 	}
 	var running sync.WaitGroup
 	defer running.Wait()
-	tick, places := time.NewTicker(c.every), make(chan struct{}, c.most)
+	tick, places := time.NewTicker(c.slower*p.Pace), make(chan struct{}, c.most)
 	defer tick.Stop()
 	for count := uint64(0); ctx.Err() == nil; count++ {
 		<-tick.C
 		places <- struct{}{}
 		running.Go(func() {
 			defer func() { <-places }()
-			r := rand.New(rand.NewPCG(seed, c.stream+count))
+			r := rand.New(rand.NewPCG(p.Seed, c.stream+count))
 			o, call := oneOf(r, weighted...), w.h.now()
 			if c.votes && w.upgrade.Load() && r.IntN(4) == 0 { // so that the era ends in the middle of some votes
 				o = voting
@@ -150,12 +156,28 @@ func (w *workload) run(ctx context.Context, seed uint64, c clients) {
 	}
 }
 
+// hurry submits value after value while the log is shorter than wanted, until ctx ends.
+func (w *workload) hurry(ctx context.Context, seed uint64) {
+	r := rand.New(rand.NewPCG(seed, 3<<32))
+	for to := w.writer(r); pace.Sleep(ctx, short/10) == nil; {
+		var end uint64
+		if w.h.locked(func() { end = w.h.end.end.Block }); end >= w.wanted.Load() {
+			continue
+		}
+		soon, cancel := context.WithTimeout(ctx, 4*short)
+		if to.faulty.Load() || w.sendNew(soon, to, w.newValue(r)) != nil {
+			to = oneOf(r, w.targets.Load().members...)
+		}
+		cancel()
+	}
+}
+
 // ask makes a request, and gives the answer to the history unless the target is faulty. ask returns what does that.
 func (w *workload) ask(to *target, ask func() (record func(request), err error)) error {
 	var r request
 	w.h.locked(func() { r = w.h.begin(to.name, to.store) })
 	record, err := ask()
-	if to.faulty {
+	if to.faulty.Load() {
 		return err
 	}
 	w.h.locked(func() {
@@ -175,7 +197,15 @@ const everybody = "the client of all members"
 
 func (w *workload) writer(r *rand.Rand) *target {
 	t := w.targets.Load()
-	return oneOf(r, t.all, oneOf(r, t.members...), oneOf(r, t.members...))
+	return oneOf(r, w.anyMember(r), oneOf(r, t.members...), oneOf(r, t.members...))
+}
+
+// anyMember returns a client that has the addresses of all members.
+func (w *workload) anyMember(r *rand.Rand) *target {
+	if guest := w.guest.Load(); guest != nil && r.IntN(3) > 0 {
+		return guest
+	}
+	return w.targets.Load().all
 }
 
 func (w *workload) reader(r *rand.Rand) *target { return oneOf(r, w.targets.Load().readers...) }
@@ -222,7 +252,7 @@ func (w *workload) send(to *target, values []*value, submit func() []client.Answ
 			}
 		}, answers[0].Err
 	})
-	if to.faulty {
+	if to.faulty.Load() {
 		w.h.locked(func() {
 			for _, v := range values {
 				v.possible = true
@@ -241,7 +271,7 @@ func (w *workload) sendNew(ctx context.Context, to *target, values ...*value) er
 		answers := to.plain.SubmitAll(ctx, texts)
 		w.h.locked(func() {
 			for i, a := range answers {
-				if !to.faulty { // a liar's height may be no birth at all
+				if !to.faulty.Load() { // a liar's height may be no birth at all
 					values[i].id = a.ID
 				}
 			}
@@ -258,7 +288,7 @@ func (w *workload) sendAs(ctx context.Context, to *target, v *value, id batch.Va
 }
 
 func (w *workload) submit(ctx context.Context, r *rand.Rand) error {
-	return w.sendNew(ctx, w.targets.Load().all, w.newValue(r))
+	return w.sendNew(ctx, w.anyMember(r), w.newValue(r))
 }
 
 // submitWithID makes the id from a clock that may be wrong, and half the time sends the value to two nodes at once.
@@ -283,14 +313,18 @@ func (w *workload) submitWithID(ctx context.Context, r *rand.Rand) error {
 // submitWithoutWaiting leaves a value to one node. It is not among the old values, so only that node can get it into the log.
 func (w *workload) submitWithoutWaiting(ctx context.Context, r *rand.Rand) error {
 	a := &acceptance{by: oneOf(r, w.targets.Load().members...)}
-	if a.by.faulty {
+	if a.by.faulty.Load() {
 		return errIdle
 	}
 	id := a.by.plain.NewID()
 	if ledger.TimeOf(id.Birth()) > uint64(time.Now().UnixMilli()) { // from wrong clocks. The node would hold the value for up to two days
 		id = bornIn(0)
 	}
-	w.h.locked(func() { a.value = w.h.newValue(nil); a.id, a.possible = id, true })
+	timeless := r.IntN(3) == 0
+	if timeless {
+		id = must(batch.ParseID(fmt.Sprint("name-", r.Uint64())))
+	}
+	w.h.locked(func() { a.value = w.h.newValue(nil); a.id, a.possible, a.timeless = id, true, timeless })
 	err := w.ask(a.by, func() (func(request), error) {
 		return unless(postWithoutWaiting(ctx, a.by.plain.URL(), a.value), func(r request) {
 			if a.store = r.store; a.store != "" {
@@ -298,7 +332,7 @@ func (w *workload) submitWithoutWaiting(ctx context.Context, r *rand.Rand) error
 			}
 		})
 	})
-	if err == nil {
+	if err == nil && !timeless {
 		w.probe(ctx, a)
 	}
 	return err
@@ -311,6 +345,7 @@ func postWithoutWaiting(ctx context.Context, url string, v *value) error {
 		return err
 	}
 	req.Header.Set("Content-Type", "application/octet-stream")
+	req.Header.Set("Authorization", "Bearer "+string(operatorToken))
 	req.Header.Set(api.IDHeader, v.id.String())
 	resp, err := http.DefaultClient.Do(req)
 	if err != nil {
@@ -364,7 +399,7 @@ func (w *workload) submitInOrder(ctx context.Context, r *rand.Rand) error {
 }
 
 func (w *workload) submitSealed(ctx context.Context, r *rand.Rand) error {
-	to, v := w.targets.Load().all, w.newValue(r)
+	to, v := w.anyMember(r), w.newValue(r)
 	return w.send(to, []*value{v}, func() []client.Answer {
 		answers := to.plain.SubmitSealedOrdered(ctx, [][]byte{v.text})
 		if errors.Is(answers[0].Err, client.ErrShut) { // on one node's word
@@ -402,7 +437,10 @@ func unless(err error, record func(request)) (func(request), error) {
 }
 
 func (w *workload) status(ctx context.Context, r *rand.Rand) error {
-	to := w.reader(r)
+	return w.statusAt(ctx, w.reader(r))
+}
+
+func (w *workload) statusAt(ctx context.Context, to *target) error {
 	return w.ask(to, func() (func(request), error) {
 		s, err := to.plain.Status(ctx)
 		return unless(err, func(r request) {

@@ -8,9 +8,9 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"net/http"
+	"net/url"
 	"slices"
 	"sync"
-	"time"
 
 	"abad/api"
 	"abad/bft"
@@ -20,9 +20,10 @@ import (
 )
 
 // The clients of topics have their own pace, so they take no turn from the others. It is slow, because each proof costs a pairing.
-var topicClients = clients{stream: 2 << 32, every: 100 * time.Millisecond, most: 10, operations: []operation{
+var topicClients = clients{stream: 2 << 32, slower: 4, most: 10, operations: []operation{
 	{"append", 6, (*workload).appendSome},
 	{"claim", 1, (*workload).claim},
+	{manyNamesKind, 6, (*workload).writeManyNames},
 	{"change writers", 2, (*workload).changeWriters},
 	{"append again", 3, (*workload).appendAgain},
 	{"entry as a value", 2, (*workload).submitEntry},
@@ -95,9 +96,11 @@ func (w *workload) appendAt(ctx context.Context, to *target, entries ...*entry) 
 	for _, e := range entries {
 		signed = append(signed, e.Signed)
 	}
-	if to.faulty {
-		w.h.locked(func() { w.h.appended(request{}, entries, nil, &client.UnsettledEntries{}) })
-	}
+	defer w.h.locked(func() {
+		if to.faulty.Load() {
+			w.h.appended(request{}, entries, nil, &client.UnsettledEntries{})
+		}
+	})
 	return w.ask(to, func() (func(request), error) {
 		receipts, err := to.plain.AppendSigned(ctx, signed...)
 		return func(r request) {
@@ -145,6 +148,32 @@ func (w *workload) claim(ctx context.Context, r *rand.Rand) error {
 	defer both.Wait()
 	both.Go(func() { w.appendAt(ctx, other, w.sign(keys[0], e)) })
 	return w.appendAt(ctx, w.writer(r), w.sign(keys[1], e))
+}
+
+const manyNamesKind = "many names"
+
+// mostNames is enough for buckets of the topics' map to split twice.
+const mostNames = 2500
+
+// writeManyNames claims new topics, or appends to old ones, all in one request.
+func (w *workload) writeManyNames(ctx context.Context, r *rand.Rand) error {
+	count, first := oneOf(r, 5, 20, 100, 400), 0
+	w.h.locked(func() {
+		if w.claims < mostNames && r.IntN(3) > 0 {
+			first, w.claims = w.claims+1, w.claims+count
+		} else {
+			count = min(count, 20, w.claims)
+			first = 1 + r.IntN(w.claims-count+1)
+		}
+	})
+	if count == 0 {
+		return errIdle
+	}
+	var entries []*entry
+	for number := range count {
+		entries = append(entries, w.sign(writerKeys[0], topic.Entry{Topic: claimed(first + number)}))
+	}
+	return w.appendAt(ctx, w.writer(r), entries...)
 }
 
 // changeWriters may also pass the topic on. A version is not always known, so some changes guess the next one.
@@ -282,14 +311,20 @@ func (w *workload) proveTopic(ctx context.Context, to *target, name string, heig
 
 // listTopics asks without package client, which does not pass on the height.
 func (w *workload) listTopics(to *target) error {
+	var all api.TopicList
 	return w.ask(to, func() (func(request), error) {
-		var list api.TopicList
-		status, body := get(fmt.Sprint(to.plain.URL(), "/v1/topics?limit=", api.MaxEntries))
-		err := json.Unmarshal([]byte(body), &list)
-		if status != http.StatusOK {
-			err = fmt.Errorf("%d %s", status, body)
+		for after, more := "", true; more; {
+			var list api.TopicList
+			status, body := get(fmt.Sprint(to.plain.URL(), "/v1/topics?limit=", api.MaxEntries, "&after=", url.QueryEscape(after)))
+			if status != http.StatusOK || json.Unmarshal([]byte(body), &list) != nil || after != "" && list.Height != all.Height {
+				return unless(fmt.Errorf("%d %.300s", status, body), nil)
+			}
+			all.Height, all.Topics = list.Height, append(all.Topics, list.Topics...)
+			if more = list.More; more {
+				after = all.Topics[len(all.Topics)-1].Name
+			}
 		}
-		return unless(err, func(r request) { w.h.topicNames(r, list) })
+		return unless(nil, func(r request) { w.h.topicNames(r, all) })
 	})
 }
 
@@ -306,6 +341,9 @@ func (w *workload) lastReceipt() (height uint64) {
 // finishTopics writes entries with every outcome, and sends them and some old ones again to every correct node. Then all copies
 // prove some topics, and list them all. It returns what each has proved.
 func (t *trial) finishTopics(r *rand.Rand) map[*process]map[string][]api.TopicEntry {
+	if t.rules < topic.Rules {
+		return nil
+	}
 	w, correct := t.workload, t.with(plain, fragile)
 	entries := append(someOf(r, 20, w.sent), w.script()...)
 	for _, p := range correct {
@@ -318,7 +356,7 @@ func (t *trial) finishTopics(r *rand.Rand) map[*process]map[string][]api.TopicEn
 			t.try(fmt.Sprint("the topic ", name, " at ", p.name), func(ctx context.Context) (err error) {
 				held[p][name], err = w.proveTopic(ctx, p.target, name, height)
 				for _, e := range held[p][name] {
-					if e.Pruned && !t.mayLack(p, e.Block, t.end(), &client.Error{Code: api.CodePruned}) {
+					if e.Pruned && !t.mayLack(p, e.Block, &client.Error{Code: api.CodePruned}) {
 						return fmt.Errorf("it lacks the value of entry %d, in block %d", e.Number, e.Block)
 					}
 				}

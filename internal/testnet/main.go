@@ -24,11 +24,17 @@ func Main(m *testing.M) {
 		return
 	}
 	debug.SetGCPercent(400)
-	if free, err := system.FreeSpace(memoryDir); err == nil && free >= memoryRoom {
-		if dir, err := os.MkdirTemp(memoryDir, "abad-test-"); err == nil {
-			defer os.RemoveAll(dir)
-			os.Setenv("TMPDIR", dir)
-		}
+	if dir, err := os.MkdirTemp(MemoryDir(), "abad-test-"); err == nil {
+		defer os.RemoveAll(dir)
+		os.Setenv("TMPDIR", dir)
 	}
 	m.Run()
+}
+
+// MemoryDir returns a directory for temporary files, which is in memory if there is room.
+func MemoryDir() string {
+	if free, err := system.FreeSpace(memoryDir); err == nil && free >= memoryRoom {
+		return memoryDir
+	}
+	return os.TempDir()
 }

@@ -1,18 +1,15 @@
-// Package knobs sets in a daemon what no operator can: its clock, the limits of the log, how far it may prune, and
-// whether it cheats. The tests of package soak compile it in with go build -overlay. No released program has it.
+// Package knobs sets in a daemon what no operator can: its clock, the limits of the log, how far it may prune, whether it
+// cheats, and the machine that it runs on. The tests of package soak compile it in with go build -overlay. No released
+// program has it.
 package knobs
 
 import (
-	"encoding/json"
 	"os"
 	"strconv"
 	"time"
 
 	"abad/ledger"
 )
-
-// Env names the file with a daemon's [Knobs], as JSON.
-const Env = "ABAD_SOAK_KNOBS"
 
 // Knobs are those of one process.
 type Knobs struct {
@@ -22,21 +19,13 @@ type Knobs struct {
 	Byzantine bool
 	// Repeats makes it propose values that the log has or has forgotten.
 	Repeats bool
+	Lies    Lies
 	// Archived names a file with the last block that the archive has.
 	Archived string
 }
 
 // Read returns the knobs as they are now.
-func Read() (k Knobs) {
-	data, err := os.ReadFile(os.Getenv(Env))
-	if err == nil {
-		err = json.Unmarshal(data, &k)
-	}
-	if err != nil {
-		panic("knobs: " + err.Error())
-	}
-	return k
-}
+func Read() Knobs { return Here().Knobs() }
 
 // Archived returns the last block that the daemon may prune, or 0 while that is not known.
 func Archived() uint64 {

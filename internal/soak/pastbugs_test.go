@@ -39,7 +39,7 @@ var pastBugs = map[string][]mutants.Patch{
 func TestHistoriesFindPastBugs(t *testing.T) {
 	for _, name := range slices.Sorted(maps.Keys(pastBugs)) {
 		t.Run(name, func(t *testing.T) {
-			overlay(t, slices.Concat(knobPatches, pastBugs[name]))
+			overlay(t, trialPatches(name))
 			if tier.Hunt(t) == 0 {
 				return
 			}

@@ -1,0 +1,85 @@
+package soak
+
+import (
+	"iter"
+	"os"
+	"path/filepath"
+	"runtime"
+	"sync"
+	"testing"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+
+	"abad/internal/tier"
+)
+
+// Trials in simulated time. The usual ones are some fixed seeds, and the plans that have once found a bug. A hunt goes on with
+// seed after seed.
+func TestSimulation(t *testing.T) {
+	if dir := os.Getenv(trialEnv); dir != "" {
+		simulate(t, dir)
+		return
+	}
+	tier.Slow(t)
+	s, began := newSimulator(t), time.Now()
+	plans, usual := plansFor(t, usualPlans(t)...)
+	repeats := os.Getenv(planEnv) != ""
+	total, failed := s.runAll(t, plans, repeats)
+	t.Logf("%d of %d trials have failed, in %v: %v", len(failed), total["trials"], time.Since(began).Round(time.Second), total)
+	if len(failed) > 0 {
+		first := failed[0]
+		if !repeats {
+			t.Logf("seed %d has failed; shortening its %d faults", first.plan.Seed, first.plan.steps())
+			first = shorten(first, func(p plan) result { return s.run(t.Context(), p) }, time.Now().Add(2*time.Minute))
+		}
+		t.Fatalf("%v\n%s\n%s", first.plan, first.report, howToRepeat(first.dir, t.Name()))
+	}
+	if usual {
+		total.want(t)
+	}
+}
+
+func usualPlans(t *testing.T) (plans []plan) {
+	for seed := range uint64(8) {
+		plans = append(plans, drawPlan(seed))
+	}
+	for _, file := range must(filepath.Glob("testdata/plans/*.json")) {
+		plans = append(plans, readPlan(t, file))
+	}
+	return plans
+}
+
+// runAll runs a trial on each processor. It ends after a failure, unless goOn is set.
+func (s simulator) runAll(t *testing.T, plans iter.Seq[plan], goOn bool) (total tally, failed []result) {
+	var mu sync.Mutex
+	var running errgroup.Group
+	running.SetLimit(runtime.GOMAXPROCS(0))
+	total, told := tally{}, time.Now()
+	for p := range plans {
+		running.Go(func() error {
+			r := s.run(t.Context(), p)
+			mu.Lock()
+			defer mu.Unlock()
+			for what, count := range r.total {
+				total[what] += count
+			}
+			if r.report != "" {
+				failed = append(failed, r)
+			}
+			if time.Since(told) > time.Minute {
+				told = time.Now()
+				t.Logf("%d trials so far, the last with seed %d", total["trials"], p.Seed)
+			}
+			return nil
+		})
+		mu.Lock()
+		ends := len(failed) > 0 && !goOn
+		mu.Unlock()
+		if ends {
+			break
+		}
+	}
+	running.Wait()
+	return total, failed
+}

@@ -1,0 +1,143 @@
+package soak
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"syscall"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"abad/internal/proctest"
+	"abad/internal/testnet"
+)
+
+// Each simulated trial has a process of its own. So a panic, a hang or a leak ends only that one, and each needs only one processor.
+
+const (
+	// trialEnv tells such a process its directory.
+	trialEnv   = "ABAD_SOAK_TRIAL"
+	tallyFile  = "tally.json"
+	outputFile = "output.txt"
+	// longestTrial is real time. A trial takes seconds.
+	longestTrial = 10 * time.Minute
+)
+
+// simulator has the programs for simulated trials: these tests, and the command that the operators run.
+type simulator struct {
+	tests, program string
+	limit          time.Duration // of real time for a trial
+}
+
+var simulatorFlags = []string{"test", "-c", "-vet=off", "-tags=simulation", "-ldflags=-checklinkname=0"}
+
+func newSimulator(t *testing.T) simulator {
+	s := simulator{tests: filepath.Join(t.TempDir(), "soak.test"), program: buildWithKnobs(t), limit: longestTrial}
+	goBuild(t, ".", append(simulatorFlags, overlay(t, trialPatches(os.Getenv(bugEnv))), "-o", s.tests)...)
+	return s
+}
+
+// result is that of a simulated trial.
+type result struct {
+	plan   plan
+	dir    string
+	total  tally
+	report string // "": it has passed
+}
+
+func (s simulator) run(ctx context.Context, p plan) result {
+	r := result{plan: p, dir: must(newTrialDir(p))}
+	homes := must(os.MkdirTemp(testnet.MemoryDir(), "abad-test-"))
+	defer os.RemoveAll(homes)
+	ctx, cancel := context.WithTimeout(ctx, s.limit)
+	defer cancel()
+	cmd := exec.CommandContext(ctx, s.tests, "-test.run=^TestSimulation$")
+	cmd.Env = append(os.Environ(), programEnv+"="+s.program, trialEnv+"="+r.dir, planEnv+"="+filepath.Join(r.dir, planFile), "TMPDIR="+homes,
+		"GOMAXPROCS=1", "GOGC=400", "GOMEMLIMIT=1GiB", "GODEBUG=tracebacklabels=1")
+	cmd.SysProcAttr, cmd.WaitDelay = proctest.ChildAttributes(), patience
+	cmd.Cancel = func() error { return cmd.Process.Signal(syscall.SIGQUIT) } // which prints the goroutines
+	out, err := cmd.CombinedOutput()
+	if counts, err := os.ReadFile(filepath.Join(r.dir, tallyFile)); err == nil {
+		json.Unmarshal(counts, &r.total)
+	}
+	switch at := crash.FindIndex(out); {
+	case err == nil:
+		dropTrialDir(r.dir)
+		return r
+	case ctx.Err() != nil:
+		r.report = fmt.Sprintf("%slimits: the trial hangs or spins, and was ended after %v of real time\n%s", violation, s.limit, whereItHangs(r.dir, out))
+	case at != nil:
+		r.report = fmt.Sprintf("%slimits: %.4000s", violation, out[at[0]:])
+	default:
+		r.report = fmt.Sprintf("%.20000s%v", out, err)
+	}
+	os.WriteFile(filepath.Join(r.dir, outputFile), out, 0o600)
+	return r
+}
+
+// whereItHangs returns the end of a trial's story, and the goroutines that keep the clock from moving.
+func whereItHangs(dir string, dump []byte) string {
+	story, _ := os.ReadFile(filepath.Join(dir, storyFile))
+	lines := strings.SplitAfter(string(story), "\n")
+	var busy []string
+	for stack := range strings.SplitSeq(string(dump), "\n\n") {
+		head, _, _ := strings.Cut(stack, "\n")
+		if strings.Contains(head, "synctest bubble") && !strings.Contains(head, "durable") && len(busy) < 5 {
+			busy = append(busy, fmt.Sprintf("%.2000s", stack))
+		}
+	}
+	return fmt.Sprintf("%s%s\nall goroutines are in %s", strings.Join(lines[max(0, len(lines)-6):], ""), strings.Join(busy, "\n\n"), outputFile)
+}
+
+// simulate is what the process of a trial does.
+func simulate(t *testing.T, dir string) {
+	p, total, now, over := readPlan(t, os.Getenv(planEnv)), tally{}, time.Now(), false
+	defer func() {
+		if over {
+			recover() // synctest panics because goroutines of killed daemons are left
+		}
+		if err := os.WriteFile(filepath.Join(dir, tallyFile), must(json.Marshal(total)), 0o600); err != nil {
+			t.Error(err)
+		}
+	}()
+	synctest.Test(t, func(t *testing.T) {
+		defer func() { over = true }()
+		time.Sleep(time.Until(now)) // files have real times
+		runTrial(t, p, inSimulation, dir, total)
+		time.Sleep(10 * time.Second) // for the killed daemons to close their files
+	})
+}
+
+var brokenPromise = regexp.MustCompile(violation + `[^:]*`)
+
+// shorten drops faults from a plan for as long as it breaks the same promise, and there is time. Goroutines run in any order, so a
+// shorter plan gets several tries.
+func shorten(failed result, run func(plan) result, end time.Time) result {
+	const tries = 2
+	failsAlike := func(p plan) bool {
+		for try := 0; try < tries && time.Now().Before(end); try++ {
+			r := run(p)
+			if r.report != "" && brokenPromise.FindString(r.report) == brokenPromise.FindString(failed.report) {
+				dropTrialDir(failed.dir)
+				failed = r
+				return true
+			}
+			dropTrialDir(r.dir)
+		}
+		return false
+	}
+	for size := max(1, failed.plan.steps()/2); size > 0; size /= 2 {
+		for first := 0; first < failed.plan.steps(); {
+			if !failsAlike(failed.plan.without(first, first+size)) {
+				first += size
+			}
+		}
+	}
+	return failed
+}
