@@ -154,7 +154,7 @@ func (t *trial) beaconAt(ctx context.Context, p *process, block uint64) error {
 	return nil
 }
 
-// retire switches off all processes. Then the follower starts again and proves every value that it holds, and the archive and
+// retire switches off all processes. Then the follower starts again and proves values of every block, and the archive and
 // one node prove some. All three prove their topics.
 func (t *trial) retire(r *rand.Rand, held map[*process][]client.Entry, topics map[*process]map[string][]api.TopicEntry) {
 	t.hold(down, t.processes...)
@@ -162,6 +162,8 @@ func (t *trial) retire(r *rand.Rand, held map[*process][]client.Entry, topics ma
 		values := held[p]
 		if p != t.follower {
 			values = someOf(r, 20, values)
+		} else { // a block can have hundreds of names
+			values = slices.DeleteFunc(slices.Clone(values), func(e client.Entry) bool { return e.Index >= 8 && r.IntN(32) > 0 })
 		}
 		p.down--
 		t.try("a start of "+p.name+" alone", func(ctx context.Context) error {

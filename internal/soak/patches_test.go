@@ -91,6 +91,35 @@ var limitPatches = []mutants.Patch{
 	{File: "internal/topics/database.go", Old: "WriteBuffer: 8 * opt.MiB", New: "WriteBuffer: 128 * opt.KiB"},
 }
 
+// memoPatches make a process compute each signature, and check it, only once.
+var memoPatches = []mutants.Patch{
+	memoize("coin/group.go", "bls12381.HashG1(msg, []byte(bls12381.SignatureTag))", "*bls12381.PointG1", "string(msg)"),
+	memoize("coin/group.go", "bls12381.Prepare(point)", "*bls12381.PreparedG2", "point.String()"),
+	memoize("coin/combine.go", "sig.InSubgroup()", "bool", "sig.String()"),
+	memoize("topic/signature.go", "ed25519consensus.Verify(s.Writer[:], signedData(s.message()), s.signature())", "bool", "string(s.Encode())"),
+	{File: "coin/bls12381/g1.go", Old: "mulSecret(curveG1{}, orBaseG1(q), s.(*Scalar))", New: `memo.Of(memo.Key{"mul", orBaseG1(q), *s.(*Scalar)},
+		func() bls.G1Jac { return new(PointG1).MulPublic(s, q).(*PointG1).p })`},
+	memoizeDecoder("coin/bls12381/g1.go", "if _, err := a.SetBytes(data);", "bls.G1Affine"),
+	memoizeDecoder("coin/bls12381/g2.go", "if _, err := a.SetBytes(data);", "bls.G2Affine"),
+	memoizeDecoder("coin/bls12381/pairing.go", "if err := bls.NewDecoder(bytes.NewReader(data), bls.NoSubgroupChecks()).Decode(&a);", "bls.G1Affine"),
+	{
+		File: "coin/group.go", Old: "bls12381.EqualPairings(sig, bls12381.PreparedBase(), hash(msg), k.lines)",
+		New: "k.madeAll([]*bls12381.PointG1{hash(msg)}, []*bls12381.PointG1{sig})",
+	},
+	before("coin/combine.go", "if len(points) == 1 {", `return memo.Signed(k.lines, hashes, points, k.check) }
+		func (k *PublicKey) check(hashes, points []*bls12381.PointG1) bool {`),
+}
+
+func memoize(file, call, result, key string) mutants.Patch {
+	return mutants.Patch{File: file, Old: call, New: fmt.Sprintf("memo.Of(memo.Key{%q, %s}, func() %s { return %s })", call, key, result, call)}
+}
+
+// memoizeDecoder takes the beginning of an if statement that decodes data into a.
+func memoizeDecoder(file, decode, result string) mutants.Patch {
+	compute := fmt.Sprintf("func() (%s, error) { %s return a, err }", result, strings.TrimPrefix(decode, "if "))
+	return mutants.Patch{File: file, Old: decode, New: fmt.Sprintf("a, err := memo.Try(memo.Key{%q, string(data)}, %s); if", file, compute)}
+}
+
 // before inserts a statement.
 func before(file, old, statement string) mutants.Patch {
 	return mutants.Patch{File: file, Old: old, New: statement + "; " + old}
@@ -104,7 +133,7 @@ func limit(file, declaration string, value any) mutants.Patch {
 
 // trialPatches returns all patches, with the imports that they need.
 func trialPatches(bug string) []mutants.Patch {
-	patches := slices.Concat(knobPatches, hostPatches, limitPatches, pastBugs[bug])
+	patches := slices.Concat(knobPatches, hostPatches, limitPatches, memoPatches, pastBugs[bug])
 	for _, p := range patches {
 		for _, name := range []string{"knobs", "memo"} {
 			needed := before(p.File, "import (", fmt.Sprintf("import %q", "abad/internal/soak/"+name))
