@@ -122,7 +122,7 @@ func (c *Client) AppendSigned(ctx context.Context, entries ...*topic.Signed) (re
 	err = retrying(ctx, c, func() error {
 		receipts, err = read(ctx, c, job{need: writing, retried: true}, func(ctx context.Context, node *Client) ([]api.TopicReceipt, error) {
 			receipts, err := node.appendAt(ctx, entries, 0, c.waitPerNode(ctx))
-			if refused, is := errors.AsType[*Error](err); is && !refused.Passing() || outlasts(err) && len(entries) == 1 {
+			if refused, is := errors.AsType[*Error](err); is && !refused.mayHold() && !refused.Passing() || outlasts(err) && len(entries) == 1 {
 				refusers[node.index] = true
 			} else if !neverSent(err) {
 				taken = true

@@ -228,9 +228,7 @@ func (p *parcel) note(node, nodes int, err error) {
 	r := &p.heard[node]
 	p.err, p.sent, r.refusal = err, p.sent || !neverSent(err), nil
 	refused, ok := errors.AsType[*Error](err)
-	switch {
-	case neverSent(err), ok && refused.Status == http.StatusTooManyRequests:
-	case !ok, refused.Status >= 500, refused.Passing():
+	if !neverSent(err) && (!ok || refused.mayHold()) {
 		r.holds = true
 	}
 	if ok && !refused.Passing() || errors.Is(err, ErrProtocol) {
@@ -353,8 +351,8 @@ func (d *delivery) believed(ctx context.Context, p *parcel) error {
 			err, voices = r.refusal, alike
 		}
 	}
-	// All nodes see an early value, and a faulty one can wait until its id is due. One that is asked can cause a conflict at all others.
-	forged := statusOf(err) == http.StatusTooEarly || len(d.each) > 1 && statusOf(err) == http.StatusConflict
+	// A faulty node that is asked can cause a conflict at all others.
+	forged := len(d.each) > 1 && statusOf(err) == http.StatusConflict
 	switch {
 	case !p.sent, len(p.Payload) == 0 && voices > 0: // no block has an empty value
 		return err

@@ -2,6 +2,7 @@ package client_test
 
 import (
 	"context"
+	"crypto/ed25519"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -16,10 +17,12 @@ import (
 
 	"abad/api"
 	"abad/batch"
+	"abad/bft"
 	"abad/client"
 	"abad/internal/server"
 	"abad/internal/server/apitest"
 	"abad/internal/tier"
+	"abad/topic"
 )
 
 // valuesOf reads the values of a submission.
@@ -212,6 +215,30 @@ func TestRefusalAfterAValueWasTaken(t *testing.T) {
 			})
 			if _, err := c.SubmitID(t.Context(), client.NewID(), []byte("x")); statusOf(err) != status || !isUnsettled(err) {
 				t.Error(err)
+			}
+		})
+	}
+}
+
+// The refusal of a retry says nothing of the first attempt.
+func TestDoubtOutlastsARefusal(t *testing.T) {
+	signer := ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize))
+	for first, unknown := range map[int]bool{401: false, 425: true, 500: true, 503: true} {
+		synctest.Test(t, func(t *testing.T) {
+			status := first
+			c := answering(t, func(w http.ResponseWriter, r *http.Request) {
+				w.WriteHeader(status)
+				if r.Method == http.MethodPost {
+					status = http.StatusUnauthorized
+				}
+			})
+			if _, err := c.SubmitID(t.Context(), batch.NewIDAfter(7, [16]byte{}), []byte("x")); err == nil || isUnsettled(err) != unknown {
+				t.Errorf("a value after %d: %v", first, err)
+			}
+			status = first
+			_, err := c.Append(t.Context(), signer, topic.Entry{Cluster: bft.Hash{1}, Topic: "a", Value: []byte("x")})
+			if err == nil || errors.As(err, new(*client.UnsettledEntries)) != unknown {
+				t.Errorf("an entry after %d: %v", first, err)
 			}
 		})
 	}

@@ -76,6 +76,15 @@ func (e *Error) Passing() bool {
 	return false
 }
 
+// mayHold reports whether a write can take effect although a correct node has answered it with this error.
+func (e *Error) mayHold() bool {
+	switch e.Status {
+	case http.StatusRequestTimeout, http.StatusTooEarly: // the node's peers have seen an early value
+		return true
+	}
+	return e.Status >= http.StatusInternalServerError && e.Code != api.CodeNoTopics
+}
+
 // Unsettled is the error when it is unknown whether a value will enter the log. To find out, pass its ID and the same
 // payload to [Client.SubmitID]. Err is a refusal that too few nodes confirmed, or else the last error. If it is an
 // [*Error] with status 410, resubmit to f+1 nodes that keep all blocks.

@@ -142,6 +142,9 @@ func (t subject[T]) show(c *cli.Context, takePart func(*client.Client, context.C
 		stop := sayWaiting(c.App.ErrWriter, "the outcome")
 		state, err = t.wait(node, ctx, name)
 		stop()
+		if takePart != nil && errors.As(err, new(*client.Error)) { // it must not read as if the first request was refused
+			return fmt.Errorf("the node has taken part, but the outcome is unknown: %w", apiError(c.String("api"), err))
+		}
 	}
 	if late, is := errors.AsType[timedOut](err); is && wait { // show how far it is
 		ctx, cancel := afterword(ctx)

@@ -128,6 +128,12 @@ class Nodes(Case):
         self.assertRaises(abad.Unknown, self.client(denies, pruned).submit, b"a", id=ID)
         self.assertRaises(abad.Refused, self.client(denies, node(error(404, "not_found"))).submit, b"a", id=ID)
 
+    def test_a_refused_retry_leaves_the_outcome_unknown(self) -> None:
+        first = iter([error(503, "unavailable")])
+        client = self.client(self.serve(lambda _: next(first, error(401, "unauthorized"))))
+        self.assertRaises(abad.Unknown, client.submit, b"a")
+        self.assertRaises(abad.Refused, client.submit, b"b")
+
     def test_the_last_address_is_the_archive(self) -> None:
         urls = [self.serve(lambda _: error(410, "pruned")) for _ in range(3)] + [self.serve(lambda _: answer(PAGE))]
         self.assertEqual([v.position for v in self.client(*urls).log()], ["1.0"])
