@@ -43,7 +43,8 @@ func (s *Server) postProposal(w *reply, r *http.Request) error {
 	}
 	ctx, cancel := context.WithTimeoutCause(r.Context(), defaultWait, errUndecided)
 	defer cancel()
-	if _, err := s.conf.Node.Propose(ctx, name, body.payload); err != nil {
+	_, err = s.conf.Node.Propose(ctx, name, body.payload)
+	if w.taken = s.mayHaveActed(refusedProposal(name, err)); err != nil {
 		if context.Cause(ctx) == errUndecided {
 			return errUndecided
 		}

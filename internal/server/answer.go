@@ -90,6 +90,33 @@ func stopping() *problem {
 		withHint("a value that was sent may still be decided: send it again under the same id, here later or to another node now").withRetry()
 }
 
+// refuses reports whether clients conclude from a problem that their request has no effect. They know better for an id
+// that is expired or early, which may turn out only in a block.
+func (p *problem) refuses() bool {
+	if p.code == api.CodeIDExpired || p.code == api.CodeIDEarly {
+		return false
+	}
+	return p.status < http.StatusInternalServerError || p.status == http.StatusNotImplemented
+}
+
+// inDoubt returns the problem as it is told of something that may take effect. If the cause lasts, the retry is refused.
+func (p *problem) inDoubt() *problem {
+	if !p.refuses() {
+		return p
+	}
+	return problemf(http.StatusServiceUnavailable, "the request was interrupted, but may still take effect: %s", p.text).
+		withHint("to find out, send it again unchanged, under the same id if it is a value").withRetry().because(p.reason)
+}
+
+// mayHaveActed reports whether a call to the node that has returned err, which can be nil, may have an effect.
+func (s *Server) mayHaveActed(err error) bool {
+	if err == nil {
+		return true
+	}
+	p := s.explain(err)
+	return p == nil || !p.refuses()
+}
+
 // whenNewID says when a value is surely not in the log, and never will be. One node's word is not enough.
 const whenNewID = "use a new id only if f+1 nodes refuse this one (410) and then report that it is not in the log (404)"
 
@@ -228,6 +255,9 @@ func (s *Server) fail(w *reply, r *http.Request, err error) {
 	default:
 		s.log.Error("api request failed", "request", w.id, "method", r.Method, "path", short(r.URL.Path), "err", err)
 		p = problemf(http.StatusInternalServerError, "internal error").withHint("the reason is in the node's log")
+	}
+	if w.taken {
+		p = p.inDoubt()
 	}
 	if p.reason != "" {
 		s.refused.count(p.reason, w.client)

@@ -36,8 +36,9 @@ func (s *Server) postStatement(w *reply, r *http.Request) error {
 	if _, err := queryWait(r); err != nil {
 		return err
 	}
-	if err := s.conf.Node.Attest(name, body.payload); err != nil {
-		return refusedStatement(name, err)
+	err = refusedStatement(name, s.conf.Node.Attest(name, body.payload))
+	if w.taken = s.mayHaveActed(err); err != nil {
+		return err
 	}
 	return s.getAttestation(w, r)
 }

@@ -80,7 +80,7 @@ func (s *Server) postBulk(w *reply, r *http.Request) error {
 // submitBulk gives the values to the node, and waits for room until patient ends. An error that is not about a value
 // holds for all later lines too. If the node has taken no value before, it is that of the request.
 func (s *Server) submitBulk(patient context.Context, w *reply, r *http.Request, b *bulk) error {
-	taken, began := false, time.Now()
+	began := time.Now()
 	for i, due, most := 0, 0, streamPiece; i < len(b.lines); {
 		if b.lines[i].why != nil {
 			i++
@@ -99,7 +99,7 @@ func (s *Server) submitBulk(patient context.Context, w *reply, r *http.Request, 
 		}
 		count := 1
 		if err == nil {
-			count, taken = ticket.Len(), true
+			count, w.taken = ticket.Len(), true
 			for at := range count {
 				line := &b.lines[i+at]
 				line.ticket, line.at, line.sealed = ticket, at, claimOf(b.values[i+at])
@@ -108,7 +108,7 @@ func (s *Server) submitBulk(patient context.Context, w *reply, r *http.Request, 
 			return err
 		} else if !why.retry && why.status < http.StatusInternalServerError {
 			b.lines[i].why = why
-		} else if !taken {
+		} else if !w.taken {
 			return why
 		} else {
 			s.refuseRest(w, b.lines[i:], why)
@@ -200,6 +200,7 @@ func (s *Server) answerBulk(patient context.Context, w *reply, r *http.Request, 
 			if line.why, err = s.explainLine(w, r, err); err != nil {
 				return err
 			}
+			line.why = line.why.inDoubt()
 		}
 		if out = s.appendLine(out, line, receipt, pending); len(out) < bulkPiece && i+1 < len(b.lines) {
 			continue

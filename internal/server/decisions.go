@@ -29,8 +29,9 @@ func (s *Server) postVote(w *reply, r *http.Request) error {
 		return err
 	}
 	name := r.PathValue("name")
-	if err := s.conf.Node.Vote(r.Context(), name, *in.Vote); err != nil {
-		return s.refusedVote(r.Context(), name, err)
+	err = s.refusedVote(r.Context(), name, s.conf.Node.Vote(r.Context(), name, *in.Vote))
+	if w.taken = s.mayHaveActed(err); err != nil {
+		return err
 	}
 	return s.answerDecision(w, r, name, wait)
 }
@@ -178,6 +179,7 @@ func (s *Server) pruneDecision(w *reply, r *http.Request) error {
 	}
 	if err == nil {
 		err = s.conf.Node.PruneDecision(r.Context(), name)
+		w.taken = s.mayHaveActed(refusedDecision(name, err))
 	}
 	if err != nil {
 		return refusedDecision(name, err)

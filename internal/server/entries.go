@@ -115,7 +115,9 @@ func (s *Server) appendEntries(w *reply, r *http.Request, parse func([]byte) (_ 
 	ctx, cancel := context.WithTimeout(r.Context(), wait)
 	defer cancel()
 	enqueue := func(vs []batch.Value) (topics.Ticket, error) {
-		return s.budgets.enqueue(s.conf.Node, w.client, time.Now(), vs)
+		ticket, err := s.budgets.enqueue(s.conf.Node, w.client, time.Now(), vs)
+		w.taken = w.taken || err == nil
+		return ticket, err
 	}
 	receipts, err := t.Append(ctx, entries, after, topics.Log{NewID: s.conf.Node.NewID, Enqueue: enqueue})
 	switch {

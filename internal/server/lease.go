@@ -30,7 +30,7 @@ type lease struct {
 	first   *time.Timer
 }
 
-// revoked is the cause with which a lease cancels its request.
+// revoked is the cause with which a lease cancels its request. It does not unwrap: a call that it ends has not refused anything.
 type revoked struct{ *problem }
 
 // holds returns an error, and cancels the request, if the right has ended. Without a lease it never has.

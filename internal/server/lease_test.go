@@ -92,7 +92,7 @@ func TestRightsEndForSubmissions(t *testing.T) {
 			began := time.Now()
 			go io.WriteString(late, "y")
 			p.want(late, 401, "token")
-			p.want(waiting, 401, "token")
+			p.want(waiting, 503, "may still take effect: a token")
 			if took := time.Since(began); took > time.Second || p.log.Queued() != 1 {
 				t.Errorf("after %s the node has %d values", took, p.log.Queued())
 			}

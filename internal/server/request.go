@@ -30,6 +30,7 @@ type exchange struct {
 	shared bool        // other requests may use the connection: HTTP/2
 	body   requestBody // handlers read this, and not the request's
 	lease  lease
+	taken  bool      // the node may have enqueued or stored something, so it is too late to refuse the request
 	values [2]string // room for [reply.setHeader]
 	set    int
 	sending

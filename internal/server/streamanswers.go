@@ -77,15 +77,15 @@ func (p promise) await(ctx context.Context, i int) (api.Answer, error) {
 }
 
 // failed returns the answer for the error of a ticket. It concerns one value if possible, otherwise
-// the whole stream.
+// the whole stream. The node has the value, and perhaps later ones.
 func (st *valueStream) failed(ctx context.Context, err error) api.Answer {
 	switch {
 	case cancelled(ctx) != nil:
-		return *endAnswer(cancelled(ctx))
+		return *endAnswer(cancelled(ctx).inDoubt())
 	case ctx.Err() != nil:
-		return *endAnswer(problemf(http.StatusBadRequest, "%s", errGone)) // nobody will read it
+		return *endAnswer(problemf(http.StatusServiceUnavailable, "%s", errGone)) // it may have closed only its own half
 	}
-	why := st.explain(err)
+	why := st.explain(err).inDoubt()
 	if why.retry || why.status >= 500 {
 		return *endAnswer(why)
 	}

@@ -35,6 +35,7 @@ func (s *Server) postTokenLists(w *reply, r *http.Request) error {
 	case errors.Is(err, access.ErrTokenList):
 		return problemf(http.StatusBadRequest, "%v", err).withHint("abad token remove sends such lists")
 	case err != nil:
+		w.taken = true // the lists are in force, though not on the disk
 		return err
 	}
 	setHeaders(w, "application/json")

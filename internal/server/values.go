@@ -68,6 +68,7 @@ func (s *Server) postValue(w *reply, r *http.Request) error {
 	if err != nil {
 		return err
 	}
+	w.taken = true
 	if wait == 0 || sent.sealed != nil {
 		r = w.body.lease.watch(r, leaseCheck)
 	}
