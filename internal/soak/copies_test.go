@@ -17,8 +17,9 @@ import (
 
 // A tally has these.
 const (
-	loneProofs  = "proofs by a copy that is alone"
-	loneBeacons = "beacons at a copy that is alone"
+	loneProofs    = "proofs by a copy that is alone"
+	prunedBeacons = "beacons that were pruned before a copy got them"
+	loneBeacons   = "beacons at a copy that is alone"
 )
 
 // readHeaders reads the header of each block. A start would find the damage first, and clients seldom meet it.
@@ -88,7 +89,7 @@ func (t *trial) checkCopies(r *rand.Rand) map[*process][]client.Entry {
 	held := map[*process][]client.Entry{}
 	for _, p := range append(t.with(plain, fragile), t.followers()...) {
 		log := t.readLog(p)
-		for _, e := range append(someOf(r, 10, log), log[0]) {
+		for _, e := range append(someOf(r, 10, log), log[:min(1, len(log))]...) {
 			if e.Type != "" || e.ID == (batch.ValueID{}) {
 				continue
 			}
@@ -119,7 +120,7 @@ func (t *trial) alone(p *process, do func() error) error {
 func (t *trial) checkBeacons(p *process, end uint64) {
 	next := uint64(1)
 	t.await("the beacons at "+p.name, func() error {
-		return t.alone(p, func() error {
+		err := t.alone(p, func() error {
 			for ; next < end; next++ {
 				if err := briefly(func(ctx context.Context) error { return t.beaconAt(ctx, p, next) }); err != nil {
 					return fmt.Errorf("block %d has none: %w", next, err)
@@ -127,6 +128,20 @@ func (t *trial) checkBeacons(p *process, end uint64) {
 			}
 			return nil
 		})
+		for ; next < end && t.beaconIsPruned(p, next); next++ {
+			t.total[prunedBeacons]++
+		}
+		return err
+	})
+}
+
+// beaconIsPruned reports whether a copy has got a block, and all its sources have pruned the header before it could get the beacon.
+func (t *trial) beaconIsPruned(p *process, block uint64) bool {
+	if !t.mayLackHeader(p, block, &client.Error{Code: api.CodePruned}) {
+		return false
+	}
+	return !slices.ContainsFunc(t.with(plain, fragile), func(source *process) bool {
+		return source != p && briefly(func(ctx context.Context) error { _, err := source.client.Beacon(ctx, block); return err }) == nil
 	})
 }
 

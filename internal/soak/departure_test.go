@@ -46,8 +46,9 @@ func (f *trouble) depart() {
 		case lying:
 			p.Lies = drawLies(f.r)
 			p.Lies.NoVotes = f.r.IntN(2) == 0
+			f.note("%s lies: %+v", p.name, p.Lies)
 		}
-		f.note("%s is %s: %+v", p.name, fate, p.Lies)
+		f.note("%s is %s", p.name, fate)
 		f.total[fate]++
 		f.tellKnobs(p)
 	}

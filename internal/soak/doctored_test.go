@@ -153,7 +153,7 @@ func TestDoctoredTopics(t *testing.T) {
 		c.doctor(s)
 		s.appended(request{}, s.entries, s.receipts, nil)
 		s.topicPage(request{}, s.page, false)
-		s.topicNames(request{}, s.list)
+		s.topicNames(request{}, listAfter{TopicList: s.list})
 		s.checkTopics(s.log, s.lastWithout)
 		wantViolation(t, name, s.history, c.broken)
 	}

@@ -19,7 +19,7 @@ func drawPlan(seed uint64) plan {
 		n = 7
 	}
 	p := plan{Seed: seed, Rules: bft.NewestRules, Window: oneOf(r, 2, 4, 4, ledger.DefaultEpochs)}
-	p.Rules = oneOf(r, 1, 2, 2, p.Rules, p.Rules, p.Rules, p.Rules, p.Rules) // the first change of members brings the newest ones
+	p.Rules = oneOf(r, 1, 2, p.Rules, p.Rules, p.Rules, p.Rules, p.Rules) // the first change of members brings the newest ones
 	p.drawLimits(r)
 	p.drawNodes(r, n)
 	p.drawLoad(r)
@@ -41,13 +41,14 @@ func (p *plan) drawLimits(r *rand.Rand) {
 
 func (p *plan) drawNodes(r *rand.Rand, n int) {
 	pruners, longest := r.Perm(n)[:oneOf(r, 0, 1+r.IntN(n-1), n, n, n, n)], oneOf[time.Duration](r, 1, 5, 5, 20)*time.Millisecond
+	retention := oneOf[uint64](r, 1, 2, 2, 6)
 	for i := range n {
 		s := settings{
 			Role: plain, BatchTarget: oneOf(r, 0, 0, 1000), Quota: oneOf(r, 0, 0, 0, 64<<20), Scrub: oneOf(r, 0, 0, 0, time.Minute),
 			Sync: oneOf[time.Duration](r, 0, 0, 1, 4) * time.Millisecond / 2, Busy: oneOf(r, 0, 0, 0, 1.0),
 		}
 		if slices.Contains(pruners, i) {
-			s.Retain = drawRetention(r)
+			s.Retain = drawRetention(r, retention)
 		}
 		if p.Rules >= 2 && r.IntN(4) == 0 {
 			s.Clock = between(r, -time.Second, time.Second).Round(time.Millisecond)
@@ -71,9 +72,9 @@ func (p *plan) drawNodes(r *rand.Rand, n int) {
 	}
 }
 
-func drawRetention(r *rand.Rand) retention {
+func drawRetention(r *rand.Rand, longest uint64) retention {
 	return retention{
-		Blocks: leastRetain * oneOf[uint64](r, 1, 1, 1, 1, 2, 6), Headers: oneOf[uint64](r, 0, leastHeaders), Anyway: r.IntN(3) == 0,
+		Blocks: leastRetain * oneOf(r, 1, 1, longest), Headers: oneOf[uint64](r, 0, leastHeaders), Anyway: r.IntN(3) == 0,
 		Bytes: oneOf(r, 0, 0, 0, 0, 0, 50_000), Age: oneOf(r, 0, 0, 0, 0, 0, 5*time.Second),
 	}
 }
@@ -95,7 +96,7 @@ func drawLies(r *rand.Rand) knobs.Lies {
 }
 
 func (p *plan) drawLoad(r *rand.Rand) {
-	p.Pace, p.Tokens = oneOf[time.Duration](r, 40, 100, 100, 250)*time.Millisecond, r.IntN(3) == 0
+	p.Pace, p.Tokens = oneOf[time.Duration](r, 10, 25, 25, 60, 60)*time.Duration(len(p.Nodes))*time.Millisecond, r.IntN(3) == 0
 	for _, o := range slices.Concat(logClients.operations, topicClients.operations) {
 		if o.kind == submitKind || r.IntN(2) == 0 && (o.kind != manyNamesKind || r.IntN(3) == 0) {
 			p.Load = append(p.Load, o.kind)
@@ -119,15 +120,21 @@ func (p *plan) drawRounds(r *rand.Rand) {
 			p.Rounds = append(p.Rounds, round{drawSteps(r, drawn), r.IntN(3) > 0})
 		}
 	}
-	for range r.IntN(4) {
-		add(drawFaults(r, kinds))
+	for range r.IntN(3) {
+		add(drawFaults(r, p.affordable(kinds)))
 	}
 	kinds = slices.DeleteFunc(kinds, func(f fault) bool { return f.part == everything })
 	last := drawFaults(r, kinds)
 	add(slices.Insert(last, max(r.IntN(len(last)+1), r.IntN(len(last)+1)), departureFault))
 	if r.IntN(2) == 0 {
-		add(drawFaults(r, kinds))
+		add(drawFaults(r, p.affordable(kinds)))
 	}
+}
+
+// affordable leaves out the outage if the plan has one already: it takes hundreds of blocks.
+func (p *plan) affordable(kinds []fault) []fault {
+	had := slices.ContainsFunc(p.Rounds, func(r round) bool { return r.has(outageFault) })
+	return slices.DeleteFunc(slices.Clone(kinds), func(f fault) bool { return had && f.name == outageFault.name })
 }
 
 // drawFaults returns up to four for a round. An outage takes longest, and comes first.

@@ -39,12 +39,18 @@ type said[T any] struct {
 	answer T
 }
 
+// listAfter is a page of the list of all topics.
+type listAfter struct {
+	api.TopicList
+	after string
+}
+
 // topicHistory is the part of a history that is about topics.
 type topicHistory struct {
 	entries  map[string]*entry // by their bytes
 	receipts []said[api.TopicReceipt]
 	lists    []said[api.TopicPage]
-	names    []said[api.TopicList]
+	names    []said[listAfter]
 }
 
 // newEntry records an entry that is about to be sent.
@@ -72,9 +78,9 @@ func (h *history) topicPage(r request, p api.TopicPage, fresh bool) {
 	h.height(r, p.Height, fresh)
 }
 
-// topicNames records the list of all topics.
-func (h *history) topicNames(r request, l api.TopicList) {
-	h.topics.names = append(h.topics.names, said[api.TopicList]{r.by, l})
+// topicNames records a page of the list of all topics.
+func (h *history) topicNames(r request, l listAfter) {
+	h.topics.names = append(h.topics.names, said[listAfter]{r.by, l})
 	h.height(r, l.Height, false)
 }
 
@@ -122,9 +128,12 @@ func (m model) list(p api.TopicPage) []api.TopicEntry {
 	return slices.DeleteFunc(slices.Clone(whole), func(e api.TopicEntry) bool { return e.Block > p.Height || p.Writer != nil && e.Writer != *p.Writer })
 }
 
-// topics returns all topics at a height, in the order of their names.
-func (m model) topics(height uint64) (all []string) {
+// topics returns the topics after a name at a height, in the order of their names.
+func (m model) topics(height uint64, after string) (all []string) {
 	for _, name := range slices.Sorted(maps.Keys(m.changes)) {
+		if name <= after {
+			continue
+		}
 		p := api.TopicPage{Topic: name, Height: height}
 		count := len(m.list(p))
 		if p.Changes = true; len(m.list(p)) > 0 {
@@ -175,12 +184,15 @@ func (h *history) checkTopics(log []client.Entry, lastWithout uint64) tally {
 		h.checkList(s.by, s.answer, m.list(s.answer))
 	}
 	for _, s := range h.topics.names {
-		got, want := []string(nil), m.topics(s.answer.Height)
+		got, want := []string(nil), m.topics(s.answer.Height, s.answer.after)
 		for _, t := range s.answer.Topics {
 			got = append(got, fmt.Sprint(t))
 		}
+		if s.answer.More && len(got) < len(want) {
+			want = want[:len(got)]
+		}
 		if !slices.Equal(got, want) {
-			h.violate("topics", "%s lists %q after block %d, and the log implies %q", s.by, got, s.answer.Height, want)
+			h.violate("topics", "%s lists %.3000s after block %d, and the log implies %.3000s", s.by, fmt.Sprint(got), s.answer.Height, fmt.Sprint(want))
 		}
 	}
 	return had
@@ -225,7 +237,7 @@ func (h *history) dropAfter(height uint64) {
 	t := &h.topics
 	t.receipts = slices.DeleteFunc(t.receipts, func(s said[api.TopicReceipt]) bool { return s.answer.Block > height })
 	t.lists = slices.DeleteFunc(t.lists, func(s said[api.TopicPage]) bool { return s.answer.Height > height })
-	t.names = slices.DeleteFunc(t.names, func(s said[api.TopicList]) bool { return s.answer.Height > height })
+	t.names = slices.DeleteFunc(t.names, func(s said[listAfter]) bool { return s.answer.Height > height })
 	for _, e := range t.entries {
 		e.after = sighting{}
 	}

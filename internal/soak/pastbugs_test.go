@@ -1,23 +1,19 @@
 package soak
 
 import (
-	"bytes"
-	"cmp"
 	"maps"
-	"os"
-	"os/exec"
-	"regexp"
 	"slices"
 	"testing"
+	"time"
 
 	"abad/internal/sim/mutants"
 	"abad/internal/tier"
 )
 
-// bugEnv names one of the pastBugs for the daemon of a trial.
+// bugEnv names some of the pastBugs for the daemon of a trial, with commas between them.
 const bugEnv = "ABAD_SOAK_BUG"
 
-// pastBugs are faults that release 34f4a9c or 9eec08b had. Each takes one mend out again.
+// pastBugs are faults that a release had. Each takes one mend out again.
 var pastBugs = map[string][]mutants.Patch{
 	"split-after-restart": {{File: "ledger/memory.go", Old: "limit := m.limits.Values + m.again", New: "limit := m.limits.Values"}},
 	"repeat-by-faulty-node": {{
@@ -33,25 +29,44 @@ var pastBugs = map[string][]mutants.Patch{
 	"trusted-backup":    {{File: "internal/node/transfer/backup.go", Old: "return mark{From: s.Height()}.write(s)", New: "return nil"}},
 	"no-proof-alone":    {{File: "internal/logstore/endorsements.go", Old: "		if !errors.Is(err, ErrUncertified) {\n			return own(c), nil, err", New: "if true { return own(c), nil, err"}},
 	"beacons-on-demand": {{File: "internal/follow/beacons.go", Old: "first := int(f.beaconPeer.Load())", New: "if !g.Urgent { return }\nfirst := int(f.beaconPeer.Load())"}},
+
+	"topics-index":      {{File: "internal/topics/garbage.go", Old: "revived >= s.Freed", New: "revived == s.Freed"}},
+	"late-refusal":      {{File: "internal/server/answer.go", Old: "if !p.refuses() {", New: "if true {"}},
+	"pruned-too-early":  {{File: "internal/node/pruning.go", Old: "min(n.replicated.height(), ", New: "min("}},
+	"different-headers": {{File: "internal/node/catchup/retained.go", Old: "!unavailable(err)", New: "!errors.Is(err, ErrDropped)"}},
+	"peers-apart":       {noOlderSnapshot("!=")},
+	"end-of-an-era":     {noOlderSnapshot("==")},
+	"crash-in-transfer": {before("internal/node/transfer/transfer.go", "if err := t.store.DropMeta(markMeta)", "_ = t.store.Trim(t.store.Height())")},
+	"replayed-batch":    {{File: "internal/node/mempool/restore.go", Old: "stale := logged ||", New: "stale := logged && false ||"}},
 }
 
-// The trials find each past bug again. That takes minutes, so outside of a hunt this checks only that the patches fit the code.
-func TestHistoriesFindPastBugs(t *testing.T) {
+// noOlderSnapshot makes a node serve no snapshot below its last block, if that compares so with the end of its era. One mend has
+// ended both cases.
+func noOlderSnapshot(comparison string) mutants.Patch {
+	return before("internal/node/transfer/server.go", "l := &lease{",
+		"if last := s.conf.Store.Height(); r.Height < last && last "+comparison+" s.conf.Head.EraEnd() { return nil }")
+}
+
+// New seeds find each past bug again. That takes minutes, so outside of a hunt this checks only that the patches fit the code.
+func TestPastBugs(t *testing.T) {
 	for _, name := range slices.Sorted(maps.Keys(pastBugs)) {
 		t.Run(name, func(t *testing.T) {
-			overlay(t, trialPatches(name))
+			overlay(t, trialPatches(t, name))
 			if tier.Hunt(t) == 0 {
 				return
 			}
-			// The client is in the test, so that gets the bug too.
-			hunt := exec.CommandContext(t.Context(), "go", "test", overlay(t, pastBugs[name]), "-vet=off", "-count=1", "-timeout=2h", "-run=^TestHistoriesOfFourNodes$", ".")
-			hunt.Env = append(os.Environ(), bugEnv+"="+name, keepEnv+"="+cmp.Or(os.Getenv(keepEnv), t.TempDir()), "ABAD_HUNT=1h")
-			out, _ := hunt.CombinedOutput()
-			found := regexp.MustCompile(`(seed \d+: .*)\n(?:.*\n)*?.*(` + violation + `.*)\n(?:.*\n)*?.* (after \S+):`).FindSubmatch(out[max(0, bytes.LastIndex(out, []byte("=== RUN"))):])
-			if found == nil {
-				t.Fatalf("it is not found:\n%s", out)
+			t.Setenv(bugEnv, name)
+			t.Setenv("ABAD_HUNT", "2h")
+			s, began := newSimulator(t), time.Now()
+			plans, _ := plansFor(t)
+			total, failed := s.runAll(t, plans, false)
+			if len(failed) == 0 {
+				t.Fatalf("%d seeds have not found it", total["trials"])
 			}
-			t.Logf("%s, in %s\n%s", found[3], found[1], found[2])
+			t.Logf("found after %d seeds and %v\n%v\n%s", total["trials"], time.Since(began).Round(time.Second), failed[0].plan, failed[0].report)
+			for _, r := range failed {
+				dropTrialDir(r.dir)
+			}
 		})
 	}
 }

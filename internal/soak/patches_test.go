@@ -83,7 +83,7 @@ var limitPatches = []mutants.Patch{
 	limit("store/records.go", "spareGarbage = 4 << 20", 64<<10),
 	limit("store/database.go", "memTable = 8 << 20", 512<<10),
 	limit("internal/topics/service.go", "checkpointStep = 256", leastRetain/2),
-	limit("internal/topics/state.go", "maxCached = 4096", 64),
+	limit("internal/topics/state.go", "maxCached = 4096", 512),
 	limit("internal/topics/applier.go", "groupEntries, groupBytes = 1024", 64),
 	limit("internal/topics/recovery.go", "chunkRecords, chunkBytes = 4096", 64),
 	limit("internal/idindex/table.go", "bucketBits = 17", 8),
@@ -132,8 +132,13 @@ func limit(file, declaration string, value any) mutants.Patch {
 }
 
 // trialPatches returns all patches, with the imports that they need.
-func trialPatches(bug string) []mutants.Patch {
-	patches := slices.Concat(knobPatches, hostPatches, limitPatches, memoPatches, pastBugs[bug])
+func trialPatches(t *testing.T, bugs string) []mutants.Patch {
+	patches := slices.Concat(knobPatches, hostPatches, limitPatches, memoPatches)
+	for name := range strings.SplitSeq(bugs, ",") {
+		if patches = append(patches, pastBugs[name]...); name != "" && pastBugs[name] == nil {
+			t.Fatalf("%s: there is no past bug named %q", bugEnv, name)
+		}
+	}
 	for _, p := range patches {
 		for _, name := range []string{"knobs", "memo"} {
 			needed := before(p.File, "import (", fmt.Sprintf("import %q", "abad/internal/soak/"+name))
@@ -176,6 +181,6 @@ func goBuild(t *testing.T, dir string, args ...string) {
 // buildWithKnobs builds the daemon, with the bug that [bugEnv] names if there is one.
 func buildWithKnobs(t *testing.T) (program string) {
 	program = filepath.Join(t.TempDir(), "abad")
-	goBuild(t, ".", "build", overlay(t, trialPatches(os.Getenv(bugEnv))), "-ldflags", "-s -w", "-o", program, "../../cmd/abad")
+	goBuild(t, ".", "build", overlay(t, trialPatches(t, os.Getenv(bugEnv))), "-ldflags", "-s -w", "-o", program, "../../cmd/abad")
 	return program
 }

@@ -44,6 +44,11 @@ func inSimulation(t *trial) backend {
 	return s
 }
 
+func (t *trial) isSimulated() bool {
+	_, is := t.backend.(*simulation)
+	return is
+}
+
 func (s *simulation) locked(do func()) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -39,7 +39,7 @@ var simulatorFlags = []string{"test", "-c", "-vet=off", "-tags=simulation", "-ld
 
 func newSimulator(t *testing.T) simulator {
 	s := simulator{tests: filepath.Join(t.TempDir(), "soak.test"), program: buildWithKnobs(t), limit: longestTrial}
-	goBuild(t, ".", append(simulatorFlags, overlay(t, trialPatches(os.Getenv(bugEnv))), "-o", s.tests)...)
+	goBuild(t, ".", append(simulatorFlags, overlay(t, trialPatches(t, os.Getenv(bugEnv))), "-o", s.tests)...)
 	return s
 }
 

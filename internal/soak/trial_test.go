@@ -73,8 +73,8 @@ func runTrial(test *testing.T, p plan, newBackend func(*trial) backend, dir stri
 	t.awaitAll()
 
 	defer t.background.Wait()
-	ctx, cancel := context.WithCancel(context.Background())
-	defer cancel()
+	ctx, endPruning := context.WithCancel(context.Background())
+	defer endPruning()
 	if p.prunes() {
 		t.background.Go(func() { t.watchArchive(ctx) })
 	}
@@ -83,6 +83,8 @@ func runTrial(test *testing.T, p plan, newBackend func(*trial) backend, dir stri
 	t.awaitBlock(p.Age)
 	t.playRounds()
 	stopClients()
+	t.checkPruning()
+	endPruning() // a Byzantine node can make the log grow under the checks
 	t.conclude(rand.New(rand.NewPCG(p.Seed, 1)))
 }
 
@@ -293,6 +295,10 @@ func (t *trial) awaitReady(p *process) {
 // is up to date.
 func (t *trial) awaitAll() {
 	defer t.span(recoverySpan)()
+	if t.isSimulated() { // there a node catches up at any load, and a long wait would only cost blocks
+		defer t.workload.slow.Store(false)
+		defer time.AfterFunc(4*time.Second, func() { t.workload.slow.Store(true) }).Stop()
+	}
 	t.supervise()
 	for _, p := range t.with(plain, fragile) {
 		t.awaitReady(p)
@@ -329,7 +335,6 @@ func (t *trial) conclude(r *rand.Rand) {
 	t.note("the clients have stopped")
 	t.h.accepted = slices.DeleteFunc(t.h.accepted, func(a *acceptance) bool { return a.by.faulty.Load() })
 	t.checkTokens()
-	t.checkPruning()
 	for _, q := range w.questions {
 		t.putQuestion(r, q, someOf(r, 2, correct)...)
 	}
@@ -346,7 +351,7 @@ func (t *trial) conclude(r *rand.Rand) {
 	for _, p := range correct { // what it has accepted comes before
 		t.submitAt(p)
 	}
-	if _, simulated := t.backend.(*simulation); simulated {
+	if t.isSimulated() {
 		t.checkLatency()
 	}
 	held, end := t.checkCopies(r), t.end().Block

@@ -46,6 +46,7 @@ type workload struct {
 	targets  atomic.Pointer[targets]
 	guest    atomic.Pointer[target] // has a member token, which may be revoked; nil: there are none
 	wanted   atomic.Uint64          // see [workload.hurry]
+	slow     atomic.Bool            // the clients leave out most operations
 	oldRules atomic.Bool            // some members may still have rules 1
 	upgrade  atomic.Bool            // it is under way
 
@@ -133,7 +134,9 @@ func (w *workload) run(ctx context.Context, p plan, c clients) {
 	tick, places := time.NewTicker(c.slower*p.Pace), make(chan struct{}, c.most)
 	defer tick.Stop()
 	for count := uint64(0); ctx.Err() == nil; count++ {
-		<-tick.C
+		if <-tick.C; w.slow.Load() && count%8 > 0 {
+			continue
+		}
 		places <- struct{}{}
 		running.Go(func() {
 			defer func() { <-places }()

@@ -311,21 +311,21 @@ func (w *workload) proveTopic(ctx context.Context, to *target, name string, heig
 
 // listTopics asks without package client, which does not pass on the height.
 func (w *workload) listTopics(to *target) error {
-	var all api.TopicList
-	return w.ask(to, func() (func(request), error) {
-		for after, more := "", true; more; {
-			var list api.TopicList
+	for after := ""; ; {
+		var list api.TopicList
+		err := w.ask(to, func() (func(request), error) {
 			status, body := get(fmt.Sprint(to.plain.URL(), "/v1/topics?limit=", api.MaxEntries, "&after=", url.QueryEscape(after)))
-			if status != http.StatusOK || json.Unmarshal([]byte(body), &list) != nil || after != "" && list.Height != all.Height {
-				return unless(fmt.Errorf("%d %.300s", status, body), nil)
+			err := json.Unmarshal([]byte(body), &list)
+			if status != http.StatusOK {
+				err = fmt.Errorf("%d %s", status, body)
 			}
-			all.Height, all.Topics = list.Height, append(all.Topics, list.Topics...)
-			if more = list.More; more {
-				after = all.Topics[len(all.Topics)-1].Name
-			}
+			return unless(err, func(r request) { w.h.topicNames(r, listAfter{list, after}) })
+		})
+		if err != nil || !list.More {
+			return err
 		}
-		return unless(nil, func(r request) { w.h.topicNames(r, all) })
-	})
+		after = list.Topics[len(list.Topics)-1].Name
+	}
 }
 
 // lastReceipt returns the last block that has an entry with a receipt.
