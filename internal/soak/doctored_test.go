@@ -1,6 +1,7 @@
 package soak
 
 import (
+	"bytes"
 	"errors"
 	"net/http"
 	"os"
@@ -260,5 +261,36 @@ func TestDoctoredContradictions(t *testing.T) {
 		trial := &trial{h: newHistory(), processes: both, members: both}
 		trial.checkLogs()
 		wantViolation(t, name, trial.h, c.broken)
+	}
+}
+
+func TestDoctoredRepairs(t *testing.T) {
+	const rebuilt, lost = `level=WARN msg="building the index of topics again"`, `level=WARN msg="the store was rolled back: a peer has seen messages"`
+	for name, c := range map[string]struct {
+		broken, line        string
+		damaged, recovering bool
+	}{
+		"a rebuilt index":       {broken: "integrity", line: rebuilt},
+		"one after rot":         {line: rebuilt, damaged: true},
+		"a store taken as lost": {broken: "integrity", line: lost},
+		"one that was put back": {line: lost, recovering: true},
+		"a peer's damage":       {line: `level=WARN msg="cannot fetch the log from a node" err="the store is damaged"`},
+		"a panic after rot":     {broken: "integrity", line: `level=ERROR msg="api handler panicked"`, damaged: true},
+	} {
+		p := withLog(t, c.line+"\n")
+		p.damaged, p.recovering = c.damaged, c.recovering
+		trial := &trial{h: newHistory(), processes: []*process{p}}
+		trial.checkLogs()
+		wantViolation(t, name, trial.h, c.broken)
+	}
+}
+
+// A reworded message would pass the checker unseen.
+func TestTheDaemonStillLogsTheseTexts(t *testing.T) {
+	binary := must(os.ReadFile(program))
+	for _, text := range slices.Concat(repairs, alarms, accusations) {
+		if !bytes.Contains(binary, []byte(text)) {
+			t.Errorf("the daemon never says %q", text)
+		}
 	}
 }

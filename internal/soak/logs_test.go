@@ -12,28 +12,22 @@ import (
 // A trial reads the daemons' logs, because clients do not see a crash that a restart mends, nor a repair.
 
 var (
-	crash = regexp.MustCompile(`(?m)^(?:panic|fatal error): .*$`)
-	blame = regexp.MustCompile(`(?:peer misbehaves|a member violated the protocol|a member does what no correct one does|offered a forged block|a node returned (?:an )?invalid).* peer=(\S+)`)
+	crash   = regexp.MustCompile(`(?m)^(?:panic|fatal error): .*$`)
+	accused = regexp.MustCompile(` peer=(\S+)`)
 )
 
-// repairs are what a daemon may log only if a fault has given it a cause.
-var repairs = []struct {
-	texts    []string
-	hasCause func(*process) bool
-}{
-	{
-		[]string{"building the index of topics again", "is damaged", "damaged index", "is corrupt", "are corrupt", "repaired a corrupt record", "rebuilding badger's files", "damage was detected"},
-		func(p *process) bool { return p.damaged || p.recovering },
-	},
-	{
-		[]string{"the store is empty but the node has run before", "recovering: not voting until", "the store was rolled back"},
-		func(p *process) bool { return p.damaged || p.recovering },
-	},
-	{
-		[]string{"api handler panicked", "fork detected", "more nodes have lost their stores"},
-		func(*process) bool { return false },
-	},
-}
+// Parts of messages.
+var (
+	// A daemon has a cause for repairs only if a fault has taken or changed its store.
+	repairs = []string{
+		"building the index of topics again", "is damaged", "damaged index", "is corrupt", "are corrupt", "repaired a corrupt record",
+		"rebuilding badger's files", "damage was detected",
+		"the store is empty but the node has run before", "recovering: not voting until", "the store was rolled back",
+	}
+	// It never has one for alarms.
+	alarms      = []string{"api handler panicked", "fork detected", "more nodes have lost their stores"}
+	accusations = []string{"peer misbehaves", "a member violated the protocol", "a peer offered a forged block", "a node returned invalid", "a node returned an invalid"}
+)
 
 // unread returns the whole lines of the log after so many bytes, and counts them too.
 func (p *process) unread(read *int) []byte {
@@ -63,14 +57,15 @@ func (t *trial) checkLogs() {
 				continue
 			}
 			line = strings.TrimSpace(line)
-			if found := blame.FindStringSubmatch(line); found != nil && !t.mayBlame(p, found[1]) {
-				t.violate("recovery", "%s blames a correct node: %s", p.name, line)
-			}
 			message, _, _ := strings.Cut(line, `" `) // the rest may quote a peer
-			for _, r := range repairs {
-				if !r.hasCause(p) && slices.ContainsFunc(r.texts, func(text string) bool { return strings.Contains(message, text) }) {
-					t.violate("integrity", "%s has no cause for this: %s", p.name, line)
-				}
+			says := func(texts []string) bool {
+				return slices.ContainsFunc(texts, func(text string) bool { return strings.Contains(message, text) })
+			}
+			switch {
+			case says(accusations) && !t.mayBlame(p, accused.FindStringSubmatch(line)[1]):
+				t.violate("recovery", "%s blames a correct node: %s", p.name, line)
+			case says(alarms), says(repairs) && !p.damaged && !p.recovering:
+				t.violate("integrity", "%s has no cause for this: %s", p.name, line)
 			}
 		}
 	}

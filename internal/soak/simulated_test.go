@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
+	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -37,6 +38,17 @@ func TestSimulation(t *testing.T) {
 	}
 	if usual {
 		total.want(t)
+		s.checkEndless(t)
+	}
+}
+
+// checkEndless wants a report of a trial that never ends.
+func (s simulator) checkEndless(t *testing.T) {
+	p := drawPlan(0)
+	p.Age, s.limit = 1<<40, 2*time.Second
+	r := s.run(t.Context(), p)
+	if dropTrialDir(r.dir); !strings.Contains(r.report, "the trial hangs or spins") {
+		t.Errorf("the report of an endless trial is %q", r.report)
 	}
 }
 

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"abad/internal/proctest"
+	"abad/internal/sim/mutants"
 	"abad/internal/testnet"
 )
 
@@ -22,7 +23,9 @@ import (
 
 const (
 	// trialEnv tells such a process its directory.
-	trialEnv   = "ABAD_SOAK_TRIAL"
+	trialEnv = "ABAD_SOAK_TRIAL"
+	// coverEnv names a directory for the coverage of the trials, see go tool covdata.
+	coverEnv   = "ABAD_SOAK_COVER"
 	tallyFile  = "tally.json"
 	outputFile = "output.txt"
 	// longestTrial is real time. A trial takes seconds.
@@ -35,12 +38,28 @@ type simulator struct {
 	limit          time.Duration // of real time for a trial
 }
 
-var simulatorFlags = []string{"test", "-c", "-vet=off", "-tags=simulation", "-ldflags=-checklinkname=0"}
-
 func newSimulator(t *testing.T) simulator {
 	s := simulator{tests: filepath.Join(t.TempDir(), "soak.test"), program: buildWithKnobs(t), limit: longestTrial}
-	goBuild(t, ".", append(simulatorFlags, overlay(t, trialPatches(t, os.Getenv(bugEnv))), "-o", s.tests)...)
+	build := []string{"test", "-c", "-vet=off", "-tags=simulation", "-ldflags=-checklinkname=0", "-o", s.tests}
+	if patches := trialPatches(t, os.Getenv(bugEnv)); os.Getenv(coverEnv) == "" {
+		goBuild(t, ".", append(build, overlay(t, patches))...)
+	} else {
+		goBuild(t, patchedCopy(t, patches), append(build, "-coverpkg=./internal/node/...,./internal/logstore,./internal/topics", "./internal/soak")...)
+	}
 	return s
+}
+
+// patchedCopy returns a copy of the module, because go tool cover ignores overlays.
+func patchedCopy(t *testing.T, patches []mutants.Patch) (root string) {
+	root = t.TempDir()
+	proctest.Output(t, exec.Command("cp", "-a", "../../.", root))
+	for _, p := range patches {
+		file := filepath.Join(root, p.File)
+		if err := os.WriteFile(file, []byte(strings.Replace(string(must(os.ReadFile(file))), p.Old, p.New, 1)), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return root
 }
 
 // result is that of a simulated trial.
@@ -58,6 +77,9 @@ func (s simulator) run(ctx context.Context, p plan) result {
 	ctx, cancel := context.WithTimeout(ctx, s.limit)
 	defer cancel()
 	cmd := exec.CommandContext(ctx, s.tests, "-test.run=^TestSimulation$")
+	if dir := os.Getenv(coverEnv); dir != "" {
+		cmd.Args = append(cmd.Args, "-test.gocoverdir="+dir)
+	}
 	cmd.Env = append(os.Environ(), programEnv+"="+s.program, trialEnv+"="+r.dir, planEnv+"="+filepath.Join(r.dir, planFile), "TMPDIR="+homes,
 		"GOMAXPROCS=1", "GOGC=400", "GOMEMLIMIT=1GiB", "GODEBUG=tracebacklabels=1")
 	cmd.SysProcAttr, cmd.WaitDelay = proctest.ChildAttributes(), patience
