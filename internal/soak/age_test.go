@@ -112,7 +112,7 @@ func (f *trouble) outage() {
 		next := f.keepAway(away)
 		comeBack()
 		comeBack = next
-		if f.outgrow(f.futureBlock()+oneOf[uint64](f.r, 0, 0, 0, leastHeaders)) && f.allPrune() {
+		if f.outgrow(f.futureBlock()+oneOf[uint64](f.r, 0, 0, leastHeaders)) && f.allPrune() {
 			f.total[leftBehind] += len(away)
 		}
 	}

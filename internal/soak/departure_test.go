@@ -30,14 +30,18 @@ func (f *trouble) depart() {
 	for _, p := range f.with(fragile) { // the f are chosen
 		p.role = plain
 	}
-	var dying []*process
 	for _, p := range victims {
 		p.role = departed
 		p.faulty.Store(true)
+	}
+	if f.moment.At != knobs.LastBlock && f.r.IntN(4) > 0 {
+		defer f.lastWords(victims)()
+	}
+	for _, p := range victims {
 		fate := oneOf(f.r, dead, dead, mute, lying)
 		switch fate {
 		case dead:
-			dying = append(dying, p)
+			f.hold(down, p)
 		case mute:
 			p.Lies = knobs.Lies{NoVotes: true, NoBatches: true, Answers: map[byte]knobs.Lie{}}
 			for kind := range requestKinds {
@@ -52,10 +56,6 @@ func (f *trouble) depart() {
 		f.total[fate]++
 		f.tellKnobs(p)
 	}
-	if len(dying) > 0 && f.moment.At != knobs.LastBlock && f.r.IntN(3) > 0 {
-		defer f.lastWords(dying)()
-	}
-	f.hold(down, dying...)
 }
 
 // chooseDeparting returns f members. Among them are all that count as faulty already.

@@ -19,7 +19,7 @@ func drawPlan(seed uint64) plan {
 		n = 7
 	}
 	p := plan{Seed: seed, Rules: bft.NewestRules, Window: oneOf(r, 2, 4, 4, ledger.DefaultEpochs)}
-	p.Rules = oneOf(r, 1, 2, p.Rules, p.Rules, p.Rules, p.Rules, p.Rules) // the first change of members brings the newest ones
+	p.Rules = oneOf(r, 1, 2, 2, p.Rules, p.Rules, p.Rules, p.Rules, p.Rules) // the first change of members brings the newest ones
 	p.drawLimits(r)
 	p.drawNodes(r, n)
 	p.drawLoad(r)
@@ -34,14 +34,18 @@ func (p *plan) drawLimits(r *rand.Rand) {
 	}
 	p.Limits = ledger.Limits{
 		Blocks: p.Window + oneOf(r, 4, 20, 50), Values: oneOf(r, 60, 200, 2000) + 8*p.Window,
-		Span: oneOf[uint64](r, 20, 20, 300, 1000), Uncertified: oneOf(r, 4, 16, 16, 0),
+		Span: oneOf[uint64](r, 20, 300, 1000), Uncertified: oneOf(r, 4, 16, 0),
+	}
+	if r.IntN(2) == 0 { // a start reads so few blocks that headers can be pruned
+		p.Window = min(p.Window, 4)
+		p.Limits.Blocks, p.Limits.Span, p.Limits.Uncertified = p.Window+4, 10, oneOf(r, 4, 8)
 	}
 	p.Limits.Skew = p.Limits.Span * ledger.MaxSkew / ledger.MemorySpan
 }
 
 func (p *plan) drawNodes(r *rand.Rand, n int) {
-	pruners, longest := r.Perm(n)[:oneOf(r, 0, 1+r.IntN(n-1), n, n, n, n)], oneOf[time.Duration](r, 1, 5, 5, 20)*time.Millisecond
-	retention := oneOf[uint64](r, 1, 2, 2, 6)
+	pruners, longest := r.Perm(n)[:oneOf(r, 0, 1+r.IntN(n-1), n-1, n, n, n, n)], oneOf[time.Duration](r, 1, 5, 5, 20)*time.Millisecond
+	retention := oneOf[uint64](r, 1, 2, 5, 5)
 	for i := range n {
 		s := settings{
 			Role: plain, BatchTarget: oneOf(r, 0, 0, 1000), Quota: oneOf(r, 0, 0, 0, 64<<20), Scrub: oneOf(r, 0, 0, 0, time.Minute),

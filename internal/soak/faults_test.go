@@ -105,6 +105,10 @@ func (f *trouble) someFragile(most int) []*process {
 // crash kills one, some or all processes several times, also while they start. Some get a moment to stop in order. If an event
 // has set it off, it strikes at that event each time.
 func (f *trouble) crash() {
+	if f.caught != nil && f.moment.At != knobs.Write && f.r.IntN(3) > 0 {
+		f.crashAtEachWrite(f.caught)
+		return
+	}
 	for turns := 1 + f.r.IntN(4); turns > 0; turns-- {
 		everybody := append(slices.Clone(f.members), f.follower)
 		victims, caught, mend := someOf(f.r, oneOf(f.r, 1, 1, 1, 2, 3, len(everybody)), everybody), f.caught, func() {}
@@ -129,12 +133,21 @@ func (f *trouble) crash() {
 	}
 }
 
+// crashAtEachWrite kills a process one write later after each start, until it has done what it was at.
+func (f *trouble) crashAtEachWrite(p *process) {
+	for writes := 1; f.caught != nil && writes <= f.moment.mostWrites(); writes++ {
+		f.note("kill %s", p.name)
+		f.hold(down, p)()
+		f.awaitMoment(moment{At: f.moment.At, Writes: writes}, never, p)
+	}
+}
+
 // lastWords lets the next frames of nodes that are about to die reach only one peer. Each frame follows a write.
 func (f *trouble) lastWords(dying []*process) (mend func()) {
 	f.awaitMoment(moment{At: knobs.Write, Writes: f.r.IntN(4)}, never, dying...)
 	var links []link
 	for _, p := range dying {
-		peers := slices.DeleteFunc(f.plugged(), func(peer *process) bool { return peer == p || peer.down > 0 })
+		peers := slices.DeleteFunc(f.plugged(), func(peer *process) bool { return peer == p || peer.isAway() })
 		for _, deaf := range someOf(f.r, max(0, len(peers)-1), peers) {
 			links, deaf.wasAway = append(links, link{p, deaf}), true
 		}

@@ -30,10 +30,12 @@ var pastBugs = map[string][]mutants.Patch{
 	"no-proof-alone":    {{File: "internal/logstore/endorsements.go", Old: "		if !errors.Is(err, ErrUncertified) {\n			return own(c), nil, err", New: "if true { return own(c), nil, err"}},
 	"beacons-on-demand": {{File: "internal/follow/beacons.go", Old: "first := int(f.beaconPeer.Load())", New: "if !g.Urgent { return }\nfirst := int(f.beaconPeer.Load())"}},
 
-	"topics-index":      {{File: "internal/topics/garbage.go", Old: "revived >= s.Freed", New: "revived == s.Freed"}},
-	"late-refusal":      {{File: "internal/server/answer.go", Old: "if !p.refuses() {", New: "if true {"}},
-	"pruned-too-early":  {{File: "internal/node/pruning.go", Old: "min(n.replicated.height(), ", New: "min("}},
-	"different-headers": {{File: "internal/node/catchup/retained.go", Old: "!unavailable(err)", New: "!errors.Is(err, ErrDropped)"}},
+	"topics-index":     {{File: "internal/topics/garbage.go", Old: "revived >= s.Freed", New: "revived == s.Freed"}},
+	"late-refusal":     {{File: "internal/server/answer.go", Old: "if !p.refuses() {", New: "if true {"}},
+	"pruned-too-early": {{File: "internal/node/pruning.go", Old: "min(n.replicated.height(), ", New: "min("}},
+	"different-headers": {before("internal/node/transfer/transfer.go", `t.conf.Log.Info("state transfer is complete"`, `top := t.store.Height()
+		first := top + 1 - min(top, cmp.Or(t.conf.Retain.Blocks, top), 256)
+		if err := t.conf.CatchUp.FillHeaders(ctx, first, top); err != nil && !errors.Is(err, catchup.ErrDropped) { return err }`)},
 	"peers-apart":       {noOlderSnapshot("!=")},
 	"end-of-an-era":     {noOlderSnapshot("==")},
 	"crash-in-transfer": {before("internal/node/transfer/transfer.go", "if err := t.store.DropMeta(markMeta)", "_ = t.store.Trim(t.store.Height())")},

@@ -26,10 +26,18 @@ func drawMoment(r *rand.Rand, at knobs.Event) moment {
 		return moment{After: between(r, 0, 7*short).Round(time.Millisecond)}
 	case outageEnds:
 		return moment{At: at}
-	case knobs.Write, knobs.Install:
-		return moment{At: at, Writes: r.IntN(24)}
 	}
-	return moment{At: at, Writes: oneOf(r, 0, 0, r.IntN(8))}
+	m := moment{At: at}
+	m.Writes = oneOf(r, 0, r.IntN(m.mostWrites()))
+	return m
+}
+
+// mostWrites is more than the work takes that begins with the event.
+func (m moment) mostWrites() int {
+	if m.At == knobs.Write || m.At == knobs.Install {
+		return 24
+	}
+	return 4
 }
 
 func (m moment) String() string {
