@@ -84,6 +84,7 @@ type Pruner struct {
 	counted  uint64    // the batches after pruned are measured up to this one
 	bytes    int64     // of those
 	lacking  Ranges    // blocks without values, which are not measured
+	corrupt  Ranges    // blocks that could not be measured, and count as empty
 	warnAt   time.Time // see warnHeldBack; zero: nothing is held back
 }
 
@@ -146,6 +147,9 @@ func (p *Pruner) Prune(certified uint64) (more bool, err error) {
 
 // count measures more blocks. After a start the sum is too low for a while, so nothing is deleted too early.
 func (p *Pruner) count(certified uint64) error {
+	if len(p.corrupt) > 0 && len(p.conf.Store.Corruptions()) == 0 { // they are repaired or pruned
+		p.corrupt, p.counted, p.bytes = nil, p.pruned, 0
+	}
 	lacking, err := Lacking(p.conf.Store)
 	if err != nil || p.conf.Retain.Bytes == 0 {
 		p.lacking = lacking
@@ -186,8 +190,34 @@ func (p *Pruner) measureAll(blocks store.Range) (bytes int64, err error) {
 	return bytes, nil
 }
 
-// measure reads a block, and adds up the sizes of its batches that are here.
+// measure is [Pruner.read], but gives no block and no bytes for a corrupt one: no peer may be left to repair it. It fails once if
+// the block has been counted, and the count begins anew. A sum that is too high would delete values too early.
 func (p *Pruner) measure(height uint64) (block *ledger.Block, bytes int64, err error) {
+	if p.corrupt.Has(height) {
+		return nil, 0, nil
+	}
+	if block, bytes, err = p.read(height); !errors.Is(err, store.ErrCorrupt) {
+		return block, bytes, err
+	}
+	if p.corrupt = p.corrupt.With(height, height); height > p.counted {
+		return nil, 0, nil
+	}
+	p.counted, p.bytes = p.pruned, 0
+	return nil, 0, err
+}
+
+// measureNext measures the first block from a height on that has its values and is not corrupt, or else the newest one.
+func (p *Pruner) measureNext(height uint64, newest *ledger.Block) (block *ledger.Block, bytes int64, err error) {
+	for h := p.lacking.Next(height); h <= newest.Header.Epoch; h = p.lacking.Next(h + 1) {
+		if block, bytes, err = p.measure(h); block != nil || err != nil {
+			return block, bytes, err
+		}
+	}
+	return newest, 0, nil
+}
+
+// read reads a block, and adds up the sizes of its batches that are here.
+func (p *Pruner) read(height uint64) (block *ledger.Block, bytes int64, err error) {
 	if block, err = ReadBlock(p.conf.Store, height); err != nil {
 		return nil, 0, err
 	}
@@ -237,12 +267,11 @@ func (p *Pruner) lastDue(r Retention, certified uint64) (until uint64, err error
 	// Both clocks have to agree, so that a wrong one deletes nothing.
 	oldest := min(p.conf.Now().UnixMilli(), int64(newest.Wall())) - r.Age.Milliseconds()
 	for h, left := p.pruned+1, p.bytes; h <= last; h++ {
-		next := min(p.lacking.Next(h), certified) // a gap is due with the block after it
-		block, size, err := p.measure(next)
+		block, size, err := p.measureNext(h, newest)
 		if err != nil {
 			return 0, err
 		}
-		if next > h {
+		if next := block.Header.Epoch; next > h { // a gap or a corrupt block is due with the block after it
 			h, size = min(next-1, last), 0
 		}
 		aged, surplus := r.Age > 0 && int64(block.Wall()) < oldest, r.Bytes > 0 && left > r.Bytes

@@ -239,3 +239,28 @@ func TestHeadersStayBounded(t *testing.T) {
 		}
 	}
 }
+
+// Headers rot after they were counted. Pruning gets past them, and deletes no more than it would have.
+func TestPruningPassesCorruptHeaders(t *testing.T) {
+	const height = pruneStep + 40
+	for _, retain := range []Retention{{Blocks: 11}, {Age: 10 * time.Hour}, {Bytes: 11.5 * batchSize}} {
+		s, unneeded := hourlyLog(t, height), uint64(0)
+		p, err := NewPruner(PrunerConfig{Store: s, Retain: retain, Unneeded: func() uint64 { return unneeded }})
+		if err == nil {
+			_, err = p.Prune(height)
+		}
+		for h := uint64(3); h < pruneStep+10 && err == nil; h++ {
+			err = s.Repair(store.Corruption{Kind: store.KindBlock, Height: h}, []byte("rot"))
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+		unneeded = height
+		for range 5 {
+			_, err = p.Prune(height)
+		}
+		if pruned, _ := Pruned(s); err != nil || pruned != height-11 {
+			t.Errorf("%+v prunes up to block %d: %v", retain, pruned, err)
+		}
+	}
+}
