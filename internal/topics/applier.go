@@ -24,6 +24,8 @@ const (
 	groupEntries, groupBytes = 1024, 4 << 20
 	// keptRecords is for how many newer records the map of a head stays readable, if no newer head can be had.
 	keptRecords = 1 << 16
+	// repairPatience is how long a corrupt block has for its repair, before its records are taken from elsewhere.
+	repairPatience = 10 * time.Second
 )
 
 // applier applies blocks to an open state.
@@ -36,6 +38,7 @@ type applier struct {
 	aside    bool       // there is an index that was set aside
 	pastHole uint64     // those indexes are of no use until the state has this many records
 	inVain   time.Time  // since when all peers but f answer without the next records; zero: they do not
+	corrupt  time.Time  // since when the blocks that it reads are corrupt; zero: the last one was not
 
 	asideRecords func() uint64 // of the longest one
 }
@@ -116,7 +119,9 @@ func (a *applier) run(ctx context.Context) error {
 			continue
 		}
 		trouble, err := a.applyBlock(ctx, next)
-		if errors.Is(trouble, logstore.ErrPruned) || errors.Is(trouble, logstore.ErrNotFound) {
+		if a.repairOverdue(trouble) {
+			trouble, err = a.passCorrupt(ctx, trouble)
+		} else if errors.Is(trouble, logstore.ErrPruned) || errors.Is(trouble, logstore.ErrNotFound) {
 			trouble, err = a.passPruned(ctx)
 		}
 		if err != nil || ctx.Err() != nil && trouble != nil {

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"time"
 
 	"abad/internal/topictree"
 	"abad/store"
@@ -45,6 +46,26 @@ func (a *applier) passPruned(ctx context.Context) (trouble, err error) {
 	return trouble, err
 }
 
+// repairOverdue takes the trouble with each block, and reports whether the log has been corrupt for too long.
+func (a *applier) repairOverdue(trouble error) bool {
+	if !errors.Is(trouble, store.ErrCorrupt) {
+		a.corrupt = time.Time{}
+		return false
+	}
+	if a.corrupt.IsZero() {
+		a.corrupt = time.Now()
+	}
+	return time.Since(a.corrupt) >= repairPatience
+}
+
+// passCorrupt treats the next block as pruned, because the peers may have no copy left to repair it with.
+func (a *applier) passCorrupt(ctx context.Context, corrupt error) (trouble, err error) {
+	if trouble, err = a.passPruned(ctx); trouble != nil {
+		trouble = fmt.Errorf("%w; %w", corrupt, trouble)
+	}
+	return trouble, err
+}
+
 // skipPlain skips the blocks that have no entries, according to the checkpoint.
 func (a *applier) skipPlain() {
 	if a.st.last.Records == a.start.Records {
@@ -52,10 +73,10 @@ func (a *applier) skipPlain() {
 	}
 }
 
-// salvage copies records from the indexes that were set aside, up to the last pruned block or the block of the head.
+// salvage copies records from the indexes that were set aside, up to the last unreadable block or the block of the head.
 func (a *applier) salvage(ctx context.Context) (trouble, err error) {
 	st, sources := a.st, asides(a.conf.Dir)
-	target, signed := a.conf.Reader.Lacking().Last(), a.signedHeight()
+	target, signed := max(a.conf.Reader.Lacking().Last(), st.Height+1), a.signedHeight()
 	if st.Height < signed {
 		target = min(target, signed)
 	}

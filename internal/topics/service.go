@@ -270,12 +270,16 @@ func (s *Service) Prunable(height uint64) uint64 {
 	s.mu.Lock()
 	durable, lost, nowhere := s.durable, errors.Is(s.trouble, errNoSource) || s.fetching, s.nowhere
 	full, offered := errors.Is(s.trouble, errNoRoom), s.offered
+	corrupt := errors.Is(s.trouble, store.ErrCorrupt)
 	s.mu.Unlock()
 	s.saving.Lock()
 	saved := s.saved
 	s.saving.Unlock()
 	if full { // these records are on the disk, or at a peer
 		return min(height, max(saved.Height, offered))
+	}
+	if lost && corrupt { // unless a peer has offered the records, a repair may be the only way to them
+		return min(height, max(min(durable.Height, saved.Height), offered))
 	}
 	if lost {
 		// The last peer with records cannot get a new head signed, so its records are of use only with the blocks after them.
