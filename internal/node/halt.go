@@ -143,28 +143,59 @@ func (n *Node) sitOut(ctx context.Context) error {
 		case <-n.peers.Inbox().Ready():
 			n.dropEvents()
 		case <-look.C:
+			if n.bypassLost(ctx, why) {
+				n.head.Halt(transfer.ErrPruned)
+				return fmt.Errorf("%w: %w", ErrReopen, why)
+			}
 		}
 	}
 	return nil
 }
 
+// bypassLost begins a state transfer if a start needs only records that the peers have pruned, and reports whether it has.
+func (n *Node) bypassLost(ctx context.Context, why error) bool {
+	if !n.entered || haltOf(why) != api.HaltCorrupt {
+		return false
+	}
+	last := uint64(0)
+	for _, c := range n.store.Corruptions() {
+		if !n.neededToStart(c) {
+			continue
+		}
+		if !n.repairer.Lost(c) {
+			return false
+		}
+		last = max(last, c.Height)
+	}
+	return last > 0 && n.whileDropping(func() error { return n.transfer.Bypass(ctx, last) }) == nil
+}
+
+// usesPending reports whether the replica has the pending batches. After a halt for corrupt records, a new one will read them.
+func (n *Node) usesPending() bool { return n.restored.Load() && haltOf(n.Halted()) != api.HaltCorrupt }
+
 // sitOutTransfer is sitOut for a node that gets its state from its peers.
 func (n *Node) sitOutTransfer(ctx context.Context, why error) error {
 	n.config.Log.Warn("this node is not voting: " + haltText(why))
+	err := n.whileDropping(func() error { return n.transfer.Complete(ctx) })
+	switch {
+	case ctx.Err() != nil:
+		return nil
+	case err == nil:
+		return fmt.Errorf("%w: the state transfer has ended", ErrReopen)
+	}
+	return fmt.Errorf("state transfer: %w", err)
+}
+
+// whileDropping runs a function, and meanwhile keeps the positions of the peers up to date.
+func (n *Node) whileDropping(run func() error) error {
 	done := make(chan error, 1)
-	go func() { done <- n.store.Guard(func() error { return n.transfer.Complete(ctx) }) }()
+	go func() { done <- n.store.Guard(run) }()
 	for {
 		select {
 		case <-n.peers.Inbox().Ready():
 			n.dropEvents()
 		case err := <-done:
-			switch {
-			case ctx.Err() != nil:
-				return nil
-			case err == nil:
-				return fmt.Errorf("%w: the state transfer has ended", ErrReopen)
-			}
-			return fmt.Errorf("state transfer: %w", err)
+			return err
 		}
 	}
 }

@@ -108,8 +108,9 @@ func (n *Node) wireParts(d *driver) (err error) {
 	n.catchUp = catchup.New(catchup.Config{
 		Peers: n.peers, Head: n.head, Store: n.store, Reader: n.Reader, Signer: n.Signer, Batches: n.Mempool, Rules: n.rules, Keys: n.keys, Log: c.Log,
 		Tell: d.tell, FirstRemembered: n.firstRemembered, Filled: n.Beacons.BlocksStored, FilledValues: n.filledValues,
+		Hopeless: func(err error) bool { return n.repairer.Hopeless(err) },
 	})
-	if n.repairer, err = n.catchUp.NewRepairer(n.restored.Load, func() error { return n.unsealer.Rewind() }, n.scrubbed, c.Scrub); err != nil {
+	if n.repairer, err = n.catchUp.NewRepairer(n.usesPending, func() error { return n.unsealer.Rewind() }, n.scrubbed, c.Scrub); err != nil {
 		return err
 	}
 	if n.Attester, err = attester.New(attester.Config{
@@ -119,12 +120,12 @@ func (n *Node) wireParts(d *driver) (err error) {
 	}
 	n.Outcomes = outcomes.New(outcomes.Config{
 		Peers: n.peers, Head: n.head, Store: n.store, Reader: n.Reader, Signer: n.Signer, Mempool: n.Mempool,
-		Cluster: c.Cluster, Key: c.CoinKey, Keys: n.keys, Log: c.Log, Keep: c.hooks.decisions, Retry: n.repairer.Retry,
+		Cluster: c.Cluster, Key: c.CoinKey, Keys: n.keys, Log: c.Log, Keep: c.hooks.decisions, Retry: n.repairer.Retry, Hopeless: n.repairer.Hopeless,
 		Do: d.do, Tell: d.tellDecisions, Replica: d.replica, Flush: d.finishTick, Fail: func(err error) { d.failed = err },
 	})
 	n.transfer = transfer.New(transfer.Config{
 		Peers: n.peers, Head: n.head, Store: n.store, CatchUp: n.catchUp, Keys: n.keys, Retain: c.Retain, Epochs: c.Epochs, Dir: c.Dir, Log: c.Log,
-		Parts: map[string]transfer.Part{"outcomes": n.Outcomes}, RestoreFrom: d.replica.Log().RestoreFrom,
+		Parts: map[string]transfer.Part{"outcomes": n.Outcomes}, Stranded: n.Outcomes.Stranded, RestoreFrom: d.replica.Log().RestoreFrom,
 		Unsealed: func() uint64 { return n.unsealer.Height() },
 		Believable: func(name string, data []byte) bool {
 			return n.Outcomes.Believable(name, data) || n.Attester.Believable(name, data)
@@ -208,7 +209,7 @@ func (n *Node) unsealing() unseal.Config {
 	d := n.driver
 	return unseal.Config{
 		Reader: n.Reader, Store: n.store, Keys: n.keys, Key: n.config.CoinKey, Log: n.config.Log,
-		Peers: slices.Collect(n.peers.Others()), LossQuorum: n.quorum.All() - 1, Links: n.peers, Plain: n.Mempool.IsPlain,
+		Peers: slices.Collect(n.peers.Others()), LossQuorum: n.quorum.All() - 1, Links: n.peers, Plain: n.Mempool.IsPlain, Hopeless: n.repairer.Hopeless,
 		Ask: func(ctx context.Context, peer bft.ID, names []logstore.OpeningName) ([]unseal.Answer, error) {
 			return peers.AskOpenings.Ask(ctx, n.peers, peer, names)
 		},

@@ -65,6 +65,7 @@ var (
 	// ErrWrongCopy is what [Source].Lied hears.
 	ErrWrongCopy = errors.New("invalid copy of a record")
 	errNoCopy    = errors.New("no peer has supplied an intact copy")
+	errGone      = errors.New("the peers that answer no longer have it")
 )
 
 // answer is what came of asking a peer.
@@ -144,11 +145,19 @@ func (r *Repairer) mostLack(failed []error) bool { return r.restLack(0, failed) 
 
 // restLack is mostLack if so many peers have given a copy, which are too few to be believed.
 func (r *Repairer) restLack(given int, failed []error) bool {
-	without := slices.DeleteFunc(failed, func(err error) bool { return !errors.Is(err, store.ErrNotFound) })
+	without := slices.DeleteFunc(slices.Clone(failed), func(err error) bool { return !errors.Is(err, store.ErrNotFound) })
 	if given > 0 && len(without) == 0 {
 		return false
 	}
 	return given+len(without) >= min(r.conf.Quorum.Wait()-1, len(r.conf.Peers))
+}
+
+// orGone adds [errGone] to the error of a round if [Repairer.restLack] holds.
+func (r *Repairer) orGone(err error, given int, failed []error) error {
+	if len(failed) > 0 && r.restLack(given, failed) {
+		return errors.Join(errGone, err)
+	}
+	return err
 }
 
 func (r *Repairer) blame(peer bft.ID, c store.Corruption) {
@@ -179,14 +188,14 @@ func (r *Repairer) batch(ctx context.Context, c store.Corruption) (data []byte, 
 			return true
 		})
 	if err == nil || c.Height > 0 || !r.mostLack(failed) {
-		return data, err
+		return data, r.orGone(err, 0, failed)
 	}
 	// So few have it that no block does, and the damage may be in its key. If a block takes it after all, it is fetched then.
 	if !s.IsPending(c.Digest) {
 		return nil, nil
 	}
 	if r.conf.Voter.Started() {
-		return nil, err
+		return nil, r.orGone(err, 0, failed)
 	}
 	r.conf.Log.Error("an uncommitted batch is corrupt, and no peer has it: its values are lost", "batch", c.Digest.Short())
 	return nil, s.DropBatch(c.Digest)
@@ -223,11 +232,11 @@ func (r *Repairer) block(ctx context.Context, height uint64) (record []byte, err
 	if lacks { // a follower may have fewer peers, and had only their word for such a block
 		enough = min(enough, len(r.conf.Peers))
 	}
-	said := logsync.Tally{}
+	said, given := logsync.Tally{}, 0
 	if r.offered[height] == nil {
 		r.offered[height] = map[bft.ID]bft.Hash{}
 	}
-	_, err = askEach(ctx, r,
+	failed, err := askEach(ctx, r,
 		func(ctx context.Context, peer bft.ID) (c blockCopy, err error) {
 			if c.RawBlock, err = r.conf.Source.Block(ctx, peer, height); err != nil {
 				return c, err
@@ -246,11 +255,12 @@ func (r *Repairer) block(ctx context.Context, height uint64) (record []byte, err
 			}
 			digest := bft.Sum(c.Block)
 			record, r.offered[height][peer] = c.Block, digest
+			given++
 			same := said.Add(peer, digest)
 			return c.fits || c.proved && same >= enough || want.IsZero() && same >= r.conf.Quorum.Amplify()
 		})
 	if err != nil {
-		return nil, err
+		return nil, r.orGone(err, given, failed)
 	}
 	for peer, offered := range r.offered[height] { // until the right block is found, the fault may be here
 		if offered != bft.Sum(record) {
@@ -355,7 +365,7 @@ func (r *Repairer) names(ctx context.Context, height uint64) ([]byte, error) {
 			return said.Add(peer, digest) >= r.conf.Quorum.Amplify()
 		})
 	if unagreed != nil && (err != nil || height >= voter.FirstRemembered() || !r.restLack(given, failed)) {
-		return nil, unagreed
+		return nil, r.orGone(unagreed, given, failed)
 	}
 	if unagreed != nil { // too many peers have pruned them, and no vote depends on what the block carried
 		return names, nil

@@ -49,7 +49,7 @@ type Voter interface {
 	Names(ctx context.Context, peer bft.ID, height uint64, whole bool) ([]byte, error)
 	// FirstRemembered returns the first block whose names the next start needs.
 	FirstRemembered() uint64
-	// Started reports whether the node has taken its pending batches in.
+	// Started reports whether the node has taken its pending batches in, and may still use them.
 	Started() bool
 }
 
@@ -75,7 +75,7 @@ type Config struct {
 const (
 	// A record that cannot be had is tried again after pauses that double. The first ones are for links that are just being made.
 	firstPause, longestPause = 20 * time.Millisecond, 10 * time.Second
-	// lostAfter is how long that goes on before the log says so.
+	// lostAfter is how long that goes on before the log says so, and before a record can be [Repairer.Lost].
 	lostAfter = 10 * time.Second
 	// logPeriod is how often the log names a record of each kind, and tellPause how often waiters are woken within
 	// a round. A lost file has thousands of records.
@@ -103,7 +103,8 @@ type Repairer struct {
 
 	mu    sync.Mutex
 	state state
-	slow  map[bft.ID]time.Time // peers that have left a request unanswered, and until when that counts
+	slow  map[bft.ID]time.Time      // peers that have left a request unanswered, and until when that counts
+	lost  map[store.Corruption]bool // by [identity]
 }
 
 // attempt is the repair of a record that has not succeeded yet.
@@ -111,6 +112,7 @@ type attempt struct {
 	since, next time.Time
 	pauses      pace.Backoff
 	told        bool
+	lost        bool
 }
 
 // New returns a repairer that goes on where the store says.
@@ -179,6 +181,7 @@ func (r *Repairer) repairAll(ctx context.Context) (next time.Time) {
 	}
 	_ = work.Wait()
 	r.attempts = attempts
+	r.noteLost()
 	left := r.conf.Store.Corruptions()
 	if len(left) == 0 && len(list) > 0 || r.current().Repaired != before.Repaired {
 		r.update(func(s *state) { s.Unrepaired = len(left) > 0 })
@@ -207,6 +210,8 @@ func (r *Repairer) try(ctx context.Context, c store.Corruption, a *attempt) {
 		written, err = r.repair(ctx, c)
 	}
 	now := time.Now()
+	gone := errors.Is(err, errGone) || c.Kind == store.KindNames && r.Hopeless(err) // names need their header
+	a.lost = gone && now.Sub(a.since) >= lostAfter
 	if a.next = now.Add(a.pauses.Next()); err != nil {
 		if now.Sub(a.since) >= lostAfter && !a.told && ctx.Err() == nil {
 			a.told = true
@@ -227,6 +232,40 @@ func (r *Repairer) try(ctx context.Context, c store.Corruption, a *attempt) {
 	} else {
 		r.untold.Store(true)
 	}
+}
+
+// identity is the same for all findings of a record. Several blocks can have one batch.
+func identity(c store.Corruption) store.Corruption {
+	if c.Kind == store.KindBatch {
+		c.Height = 0
+	}
+	return c
+}
+
+func (r *Repairer) noteLost() {
+	lost := map[store.Corruption]bool{}
+	for c, a := range r.attempts {
+		if a.lost {
+			lost[identity(c)] = true
+		}
+	}
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.lost = lost
+}
+
+// Lost reports whether nobody should wait for a record any longer, because all peers but f have answered, and too many of them
+// lack it. The repairer keeps asking for it.
+func (r *Repairer) Lost(c store.Corruption) bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.lost[identity(c)]
+}
+
+// Hopeless reports whether an error is about a record that is [Repairer.Lost].
+func (r *Repairer) Hopeless(err error) bool {
+	c, is := store.CorruptionOf(err)
+	return is && r.Lost(c)
 }
 
 // Changed returns a channel that is closed when the next corruption is resolved.

@@ -17,8 +17,8 @@ import (
 // lateMeta has a range around the blocks that the unsealer has passed, and that may lack openings.
 const lateMeta = "unsealing-late"
 
-// late gets the openings for blocks that the [Unsealer] has passed: their values were filled in afterwards, or the peers that
-// answer did not have the openings. So new values do not wait for old ones.
+// late gets the openings for blocks that the [Unsealer] has passed: their values were filled in afterwards or are corrupt, or the
+// peers that answer did not have the openings. So new values do not wait for old ones.
 type late struct {
 	u       *Unsealer      // has its own run, and is used only for that
 	changed pace.Broadcast // of the ranges
@@ -160,10 +160,6 @@ func (l *late) run(ctx context.Context) (err error) {
 		if blocks, err = l.next(blocks); err == nil && blocks.First > 0 {
 			err = l.open(ctx, blocks)
 		}
-		if errors.Is(err, store.ErrCorrupt) && blocks.First > 0 { // new values do not wait for the repair
-			err = l.finish(logstore.Ranges{blocks}, logstore.Ranges{blocks})
-			_ = pace.Sleep(ctx, Patience)
-		}
 	}
 	return err
 }
@@ -171,11 +167,13 @@ func (l *late) run(ctx context.Context) (err error) {
 // open stores those openings of some blocks that can be had now, unless ctx ends first.
 func (l *late) open(ctx context.Context, blocks store.Range) error {
 	var queue []due
-	var unopened logstore.Ranges
+	var unopened, corrupt logstore.Ranges
 	for h := blocks.First; h <= blocks.Last || len(queue) > 0; {
 		for ; h <= blocks.Last && len(queue) < MaxRun; h++ {
 			found, err := l.u.find(h)
-			if err != nil {
+			if errors.Is(err, store.ErrCorrupt) { // the other blocks do not wait for the repair
+				corrupt = corrupt.With(h, h)
+			} else if err != nil {
 				return fmt.Errorf("block %d: %w", h, err)
 			}
 			queue = append(queue, found...)
@@ -197,5 +195,9 @@ func (l *late) open(ctx context.Context, blocks store.Range) error {
 		}
 		queue, unopened = queue[len(run):], union(unopened, missing)
 	}
-	return l.finish(logstore.Ranges{blocks}, unopened)
+	err := l.finish(logstore.Ranges{blocks}, union(unopened, corrupt))
+	if err == nil && len(corrupt) > 0 {
+		_ = pace.Sleep(ctx, Patience)
+	}
+	return err
 }

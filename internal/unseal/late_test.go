@@ -148,3 +148,29 @@ func TestAnOpeningThatOnlyASilentPeerHas(t *testing.T) {
 		goesOnUntilItReturns(c)
 	})
 }
+
+// A follower opens the values after a corrupt block, also those that it has filled in, and that block's own after a repair.
+func TestOpeningsBeyondACorruptBlock(t *testing.T) {
+	tier.Slow(t)
+	s := newStock()
+	for _, filled := range []bool{false, true} {
+		testnet.Bubble(t, func(t *testing.T) {
+			c := newScene(t, s, false)
+			c.config.Key = nil
+			c.answering.Store(3)
+			disk, first := c.config.Store, store.Corruption{Kind: store.KindBlock, Height: 1}
+			right := must(disk.Block(1))
+			c.must(disk.Repair(first, []byte("rot")))
+			if filled {
+				c.must(logstore.SkipValues(disk, 1, 3))
+			}
+			if c.restart(); filled {
+				c.reaches(3, 3, "[]")
+				c.must(c.Filled(1, 3))
+			}
+			c.reaches(3, 0, "[{1 1}]")
+			c.must(disk.Repair(first, right))
+			c.reaches(3, 3, "[]")
+		})
+	}
+}

@@ -66,6 +66,9 @@ type Config struct {
 	// Lied hears of a peer whose signatures are wrong.
 	Lied func(peer bft.ID, why error)
 
+	// Hopeless reports whether an error is about a corrupt record that the peers have pruned. Such a block is left to the
+	// background. Nil: every corrupt one is, because nobody waits for shares from here.
+	Hopeless func(error) bool
 	// Plain reports that a batch is known to have no sealed value, which saves reading it.
 	Plain func(digest bft.Hash) bool
 	// Passed hears of a new [Unsealer.Height], and how many openings were stored since the last call. The height is 0 if they
@@ -192,6 +195,9 @@ func (u *Unsealer) follow(ctx context.Context) error {
 				break
 			}
 			found, err := u.find(read + 1)
+			if errors.Is(err, store.ErrCorrupt) && (u.conf.Hopeless == nil || u.conf.Hopeless(err)) {
+				err = u.late.finish(nil, logstore.Ranges{{First: read + 1, Last: read + 1}})
+			}
 			if err != nil {
 				return fmt.Errorf("block %d: %w", read+1, err)
 			}

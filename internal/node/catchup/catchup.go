@@ -72,6 +72,8 @@ type Config struct {
 	Tell func(context.Context, ledger.In) error
 	// FirstRemembered returns the first block from which a start restores the ledger.
 	FirstRemembered func() uint64
+	// Hopeless is [repair.Repairer.Hopeless].
+	Hopeless func(error) bool
 	// Filled hears of blocks that were stored below the last one.
 	Filled func(first, last uint64)
 	// FilledValues is [logstore.Filled], and tells those who read values.

@@ -47,12 +47,13 @@ func (c copies) Batch(ctx context.Context, peer bft.ID, of store.Corruption) ([]
 }
 
 func (c copies) Block(ctx context.Context, peer bft.ID, height uint64) (logsync.RawBlock, error) {
-	return askBlock(ctx, c.conf.Peers, peer, height)
+	b, err := askBlock(ctx, c.conf.Peers, peer, height)
+	return b, peers.AsNotFound(err)
 }
 
 func askBlock(ctx context.Context, p peers.Peers, peer bft.ID, height uint64) (logsync.RawBlock, error) {
 	b, err := peers.AskBlock.Ask(ctx, p, peer, height)
-	if !peers.Refused(err) {
+	if !peers.Refused(err) || errors.Is(peers.AsNotFound(err), store.ErrNotFound) {
 		return b, err
 	}
 	answer, err := peers.AskBlocks.Ask(ctx, p, peer, wire.BlockRequest{From: height}) // release 34f4a9ca has only offers

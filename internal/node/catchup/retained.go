@@ -119,7 +119,7 @@ func (c *Syncer) fillRound(ctx context.Context, retain logstore.Retention) (left
 			return nil, err
 		}
 		whole, size, err := c.fillBlocks(ctx, blocks)
-		if err != nil {
+		if err != nil && !c.conf.Hopeless(err) {
 			return nil, err
 		}
 		if whole == 0 || whole < len(blocks) {
@@ -139,12 +139,14 @@ func (c *Syncer) fillRound(ctx context.Context, retain logstore.Retention) (left
 
 // lastBlocks returns the last blocks of a range in descending order, with at most [maxAhead] values unless it is one block.
 func (c *Syncer) lastBlocks(ctx context.Context, first, last uint64) (blocks []*ledger.Block, err error) {
-	if err := c.FillHeaders(ctx, first, last); err != nil && !unavailable(err) {
+	if err := c.FillHeaders(ctx, first, last); err != nil && !unavailable(err) && !c.conf.Hopeless(err) {
 		return nil, err
 	}
 	for h, values := last, uint64(0); h >= first && c.store.HasBlock(h) && values < maxAhead; h-- {
 		b, err := logstore.ReadBlock(c.store, h)
-		if err != nil {
+		if err != nil && c.conf.Hopeless(err) { // peers without the header have no values either
+			break
+		} else if err != nil {
 			return nil, err
 		}
 		blocks, values = append(blocks, b), values+b.Header.Values

@@ -56,6 +56,9 @@ func (c *Syncer) TraceHash(ctx context.Context, height uint64, progress func(at 
 func (c *Syncer) VisitSkipped(ctx context.Context, after uint64, visit func(*ledger.Block)) (all bool, err error) {
 	first, err := logstore.ReadBlock(c.store, c.store.FirstBlock())
 	for ; err != nil; first, err = logstore.ReadBlock(c.store, c.store.FirstBlock()) { // it was pruned meanwhile, or awaits its repair
+		if c.conf.Hopeless(err) {
+			return false, nil
+		}
 		if err := pace.Sleep(ctx, backfillRest); err != nil {
 			return false, err
 		}

@@ -47,6 +47,7 @@ type agreer struct {
 	height   uint64 // the last block that was read. The book can begin later
 	book     *agree.Book
 	lost     error // why the log cannot be read any further
+	unread   error // why the next block could not be read for now
 	captures map[*capture]bool
 	undo     undoLog
 
@@ -89,11 +90,11 @@ func (s *Service) readBlock(height uint64) (final []outcome.Outcome, err error) 
 	if err == nil && len(found) > 0 {
 		block, err = s.conf.Reader.Block(height)
 	}
-	if temporary(err) {
-		return nil, err
-	}
 	a.mu.Lock()
 	defer a.mu.Unlock()
+	if a.unread = err; temporary(err) {
+		return nil, err
+	}
 	change := undo{Height: height}
 	if len(found) > 0 {
 		change.Book = a.book.EncodeAt(0)
@@ -123,6 +124,17 @@ func (s *Service) readBlock(height uint64) (final []outcome.Outcome, err error) 
 		a.lost = fmt.Errorf("agreements: %w", err)
 	}
 	return final, err
+}
+
+// Stranded returns the next block if it is corrupt beyond repair, so that only a snapshot leads past it. Otherwise it returns 0.
+func (s *Service) Stranded() uint64 {
+	a := s.agreer
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if !s.conf.Hopeless(a.unread) {
+		return 0
+	}
+	return a.height + 1
 }
 
 // readProposals returns the values of a block that may be proposals or outcomes.

@@ -131,7 +131,7 @@ func (u *upgraded) finishBook(ctx context.Context) error {
 		if ctx.Err() != nil {
 			return context.Cause(ctx)
 		}
-		if temporary(err) {
+		if temporary(err) && !u.conf.Hopeless(err) {
 			return err
 		}
 		if err != nil {

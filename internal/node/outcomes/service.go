@@ -51,6 +51,8 @@ type Config struct {
 
 	// Retry runs a function again after each repair of a corrupt record, see [repair.Repairer.Retry].
 	Retry func(context.Context, func(context.Context) error) error
+	// Hopeless is [repair.Repairer.Hopeless].
+	Hopeless func(error) bool
 
 	// Do runs a function on the driver's goroutine, and Tell queues an input for the decisions.
 	Do   func(context.Context, func()) error

@@ -7,6 +7,7 @@
 //	fetch.go    gets one that f+1 peers vouch for
 //	received.go keeps it on disk, with the blocks that a start needs
 //	transfer.go when a node needs one, and how it is installed
+//	corrupt.go  a snapshot as the way past a record that cannot be repaired
 //	backup.go   what is kept of a restored backup
 //
 // No snapshot is made until a peer asks for one. It names a height, and each node captures its state there. A node can do so

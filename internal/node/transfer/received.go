@@ -34,6 +34,8 @@ type manifest struct {
 	Base   int64    `cbor:"2,keyasint"` // its offset
 	Digest bft.Hash `cbor:"3,keyasint"`
 	Parts  []string `cbor:"4,keyasint"`
+	// PartsOnly says that the store has the blocks, and the ledger its state. Only [Config].Parts are installed.
+	PartsOnly bool `cbor:"5,keyasint,omitempty"`
 }
 
 func (t *Transfer) receivedPath() string { return filepath.Join(t.conf.Dir, receivedFile) }
@@ -91,7 +93,8 @@ func (t *Transfer) interrupted() *manifest {
 		return nil
 	}
 	digest, err := digestOf(t.receivedPath())
-	if err != nil || digest != m.Digest || m.Era != t.conf.Keys.Ended.Era() || m.Height < t.store.Height() || !slices.Equal(m.Parts, t.names) {
+	passed := m.Height < t.store.Height() && !m.PartsOnly
+	if err != nil || digest != m.Digest || m.Era != t.conf.Keys.Ended.Era() || passed || !slices.Equal(m.Parts, t.names) {
 		return nil
 	}
 	return m
@@ -110,7 +113,7 @@ func (t *Transfer) unpack(m *manifest) error {
 	defer s.close()
 	err = s.records(m.Base)(func(_ string, record []byte) error {
 		var group []logsync.RawBlock
-		if err := codec.Unmarshal(record, &group); err != nil {
+		if err := codec.Unmarshal(record, &group); err != nil || m.PartsOnly {
 			return err
 		}
 		return t.conf.CatchUp.StoreBase(group)
@@ -120,7 +123,12 @@ func (t *Transfer) unpack(m *manifest) error {
 	}
 	records := s.records(0)
 	for _, name := range m.Parts {
-		if err := t.parts[name].Install(m.Height, records); err != nil {
+		if m.PartsOnly && name == ledgerPart {
+			err = records(func(string, []byte) error { return nil })
+		} else {
+			err = t.parts[name].Install(m.Height, records)
+		}
+		if err != nil {
 			return err
 		}
 	}

@@ -34,6 +34,8 @@ var (
 var errFalseStore = errors.New("the store is not a copy of this cluster's log")
 
 const (
+	// ledgerPart is the name of [memory].
+	ledgerPart = "ledger"
 	// markMeta has the [mark].
 	markMeta = "transfer"
 	// unseenMeta has the result of [Unseen].
@@ -93,13 +95,15 @@ type Config struct {
 	Parts map[string]Part
 	// Believable reports whether a meta record of a backup proves itself, see [logstore.Believable].
 	Believable func(name string, data []byte) bool
+	// Stranded returns a block that the store has, and that one of the Parts will never be able to read; 0: there is none.
+	Stranded func() uint64
 	// Unsealed is [unseal.Unsealer.Height].
 	Unsealed func() uint64
 	// RestoreFrom is [ledger.Machine.RestoreFrom].
 	RestoreFrom func(height uint64) uint64
 }
 
-// Transfer gets a node's state from its peers, and serves its own. Only one of Watch and Complete runs at a time.
+// Transfer gets a node's state from its peers, and serves its own. Only one of Watch, Bypass and Complete runs at a time.
 type Transfer struct {
 	*Server
 	conf  Config
@@ -119,7 +123,7 @@ type Transfer struct {
 
 // New serves [peers.AskSnapshot] and [peers.AskChunk].
 func New(conf Config) *Transfer {
-	parts := map[string]Part{"ledger": memory{conf}}
+	parts := map[string]Part{ledgerPart: memory{conf}}
 	maps.Copy(parts, conf.Parts)
 	return &Transfer{
 		Server: newServer(conf, parts), conf: conf, peers: conf.Peers, store: conf.Store, names: slices.Sorted(maps.Keys(parts)),
@@ -193,6 +197,10 @@ func (t *Transfer) Watch(ctx context.Context) error {
 			if errors.Is(err, errAgain) {
 				pause = t.peers.Trips(1)
 			}
+		} else if block := t.conf.Stranded(); block > 0 {
+			if t.fetched, err = t.fetchParts(ctx, block); err == nil {
+				return ErrPruned
+			}
 		}
 		if !t.failed(err) && err != nil {
 			return err
@@ -239,13 +247,16 @@ func (t *Transfer) attempt(ctx context.Context) (err error) {
 	if err != nil {
 		return err
 	}
+	if m.Begun {
+		t.fetched = t.interrupted()
+	}
+	if t.fetched != nil && t.fetched.PartsOnly {
+		return t.installParts(m)
+	}
 	if m.Begun && !t.conf.Retain.All() && !hasRoom(t.store) { // the pruner does not run, and these are the oldest values
 		if err := cmp.Or(logstore.SetPruned(t.store, m.From), t.store.DropBatches(m.From)); err != nil {
 			return err
 		}
-	}
-	if m.Begun {
-		t.fetched = t.interrupted()
 	}
 	if t.fetched == nil && t.store.Height() > 0 {
 		if t.fetched, err = t.fetch(ctx, t.store.Height()); err != nil {
@@ -273,8 +284,8 @@ func (t *Transfer) attempt(ctx context.Context) (err error) {
 	return t.store.Trim(t.store.Height()) // only now, because a repeated settle needs the journal
 }
 
-// install adds the snapshot to the store. Each step can be repeated, and none needs a peer.
-func (t *Transfer) install(m mark) error {
+// begin commits the node to the snapshot that it has fetched.
+func (t *Transfer) begin(m mark) error {
 	height := t.fetched.Height
 	t.report("installing the state after block %d", height)
 	m.Begun = true
@@ -282,14 +293,19 @@ func (t *Transfer) install(m mark) error {
 	if height > m.From {
 		records = append(records, store.Meta{Name: unseenMeta, Data: codec.Marshal(height)})
 	}
-	if err := t.store.SetMetas(records); err != nil {
+	return t.store.SetMetas(records)
+}
+
+// install adds the snapshot to the store. Each step can be repeated, and none needs a peer.
+func (t *Transfer) install(m mark) error {
+	if err := t.begin(m); err != nil {
 		return err
 	}
 	if err := mempool.SetAside(t.store, m.From); err != nil {
 		return err
 	}
 	if err := t.unpack(t.fetched); err != nil {
-		return fmt.Errorf("install the snapshot of block %d: %w", height, err)
+		return fmt.Errorf("install the snapshot of block %d: %w", t.fetched.Height, err)
 	}
 	if err := t.conf.CatchUp.ExpectValues(); err != nil {
 		return err
