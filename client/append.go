@@ -39,10 +39,10 @@ func (u *UnsettledEntries) Unwrap() error { return u.Err }
 //	nil                                            the topic accepted the entry
 //	topic.ErrNotAllowed, topic.ErrConditionFailed  it never will; the receipt has its number of entries
 //	*UnsettledEntries                              the outcome is unknown
-//	other errors                                   the entry was refused, and is not in the log
+//	other errors                                   the entry was refused, and will not count
 //
 // A client with several nodes has f+1 of them confirm every rejection, every conditional entry and every policy change.
-// Any other receipt is one node's claim.
+// Any other receipt is one node's claim. Once it has sent a valid entry, any refusal leaves the outcome unknown.
 func (c *Client) Append(ctx context.Context, signer crypto.Signer, e topic.Entry) (api.TopicReceipt, error) {
 	signed, err := c.Sign(ctx, signer, e)
 	if err != nil {
@@ -118,14 +118,22 @@ func retrying(ctx context.Context, c *Client, try func() error) error {
 // A call takes up to [api.MaxEntries] entries. If there are several, their total size is limited to [api.MaxOrdered]
 // bytes.
 func (c *Client) AppendSigned(ctx context.Context, entries ...*topic.Signed) (receipts []api.TopicReceipt, err error) {
-	refusers, taken := map[int]bool{}, false // taken: a node may have them
+	c.recheckToken(ctx)
+	taken := false // a node may have them
+	invalidAt := map[int]bool{}
 	err = retrying(ctx, c, func() error {
 		receipts, err = read(ctx, c, job{need: writing, retried: true}, func(ctx context.Context, node *Client) ([]api.TopicReceipt, error) {
+			if err := c.screenEntries(ctx, node, entries); err != nil {
+				return nil, err
+			}
 			receipts, err := node.appendAt(ctx, entries, 0, c.waitPerNode(ctx))
-			if refused, is := errors.AsType[*Error](err); is && !refused.mayHold() && !refused.Passing() || outlasts(err) && len(entries) == 1 {
-				refusers[node.index] = true
-			} else if !neverSent(err) {
+			refusal, is := errors.AsType[*Error](err)
+			refused := is && !refusal.mayHold() && !refusal.Passing() || outlasts(err) && len(entries) == 1
+			if !neverSent(err) && (!refused || len(c.each) > 1) { // a faulty node can refuse them, and log them too
 				taken = true
+			}
+			if codeOf(err) == api.CodeBadEntry {
+				invalidAt[node.index] = true
 			}
 			return receipts, err
 		})
@@ -141,7 +149,9 @@ func (c *Client) AppendSigned(ctx context.Context, entries ...*topic.Signed) (re
 		})
 		return err
 	})
-	if err != nil && (taken || len(refusers) > 0 && len(refusers) < c.weakQuorum(ctx)) { // a faulty node can refuse them, and log them too
+	// An invalid entry counts nowhere, but others that were sent with it can.
+	invalid := len(c.each) > 1 && len(entries) == 1 && len(invalidAt) > 0 && len(invalidAt) >= c.weakQuorum(ctx)
+	if err != nil && taken && len(entries) > 0 && !invalid {
 		return nil, &UnsettledEntries{entries, err}
 	}
 	return receipts, err
@@ -190,6 +200,8 @@ func (c *Client) appendAt(ctx context.Context, entries []*topic.Signed, after ui
 	return answer.Receipts, nil
 }
 
+const topicsHint = "upgrade all nodes, and then run abad member renew to activate the newest protocol version"
+
 // noTopics explains the refusal of a node whose release does not know the path.
 func noTopics(err error) error {
 	if codeOf(err) != api.CodeUnknownPath {
@@ -197,6 +209,6 @@ func noTopics(err error) error {
 	}
 	return &Error{
 		Status: http.StatusNotImplemented, Code: api.CodeNoTopics, Message: "this node runs a release without topics",
-		Hint: "upgrade all nodes, and then run abad member renew to activate the newest protocol version",
+		Hint: topicsHint,
 	}
 }

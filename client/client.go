@@ -109,10 +109,11 @@ type Client struct {
 	resolve   func(ctx context.Context, host string) ([]netip.Addr, error)
 	connectTo func(netip.Addr) connections
 
-	bound   atomic.Pointer[binding]      // nil: any cluster will do
-	cluster atomic.Pointer[bft.Hash]     // see [Client.clusterID]
-	pageKey atomic.Pointer[confirmedKey] // see [Client.keyOfPages]
-	dials   atomic.Uint64                // number of connections of submits and reads so far
+	bound     atomic.Pointer[binding]      // nil: any cluster will do
+	cluster   atomic.Pointer[bft.Hash]     // see [Client.clusterID]
+	pageKey   atomic.Pointer[confirmedKey] // see [Client.keyOfPages]
+	maySubmit atomic.Bool                  // a node has confirmed the token's role, see [Client.screen]
+	dials     atomic.Uint64                // number of connections of submits and reads so far
 }
 
 type connections struct {

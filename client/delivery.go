@@ -53,6 +53,7 @@ func (r reply) outsider() bool {
 
 // deliver returns an answer for each value. whole is not nil if they all have that error.
 func (c *Client) deliver(ctx context.Context, values []batch.Value, ownIDs bool) (answers []Answer, whole error) {
+	c.recheckToken(ctx)
 	d := delivery{Client: c, parcels: make([]parcel, len(values)), ownIDs: ownIDs || c.insists, began: time.Now()}
 	d.alive = d.began
 	for i, v := range values {
@@ -126,12 +127,12 @@ func (d *delivery) run(ctx context.Context) error {
 		case ctx.Err() != nil:
 			return context.Cause(ctx)
 		case len(d.spent) > 0 && (!hope || time.Since(d.alive) >= refusalWait || errors.Is(err, errEnough)):
-			d.refuseForQuotas(ctx)
+			d.refuseForQuotas()
 			return nil
 		case errors.Is(err, errEnough):
 			return nil
 		}
-		if d.conclude(ctx) {
+		if d.conclude() {
 			return nil
 		}
 		if ended := sleepJittered(ctx, pause); ended != nil {
@@ -141,7 +142,7 @@ func (d *delivery) run(ctx context.Context) error {
 }
 
 // refuseForQuotas ends the values that are left, rather than wait for hours.
-func (d *delivery) refuseForQuotas(ctx context.Context) {
+func (d *delivery) refuseForQuotas() {
 	for node, err := range d.spent {
 		for _, p := range d.openAt(node) {
 			p.heard[node].refusal = err
@@ -149,7 +150,7 @@ func (d *delivery) refuseForQuotas(ctx context.Context) {
 	}
 	for i := range d.parcels {
 		if p := &d.parcels[i]; !p.done {
-			p.refuse(d.believed(ctx, p))
+			p.refuse(d.believed(p))
 		}
 	}
 }
@@ -179,7 +180,7 @@ func (d *delivery) ask(ctx, at context.Context, to *Client, wait time.Duration) 
 	for i, p := range open {
 		values[i] = p.Value
 	}
-	answers, failed := to.submitAt(at, values, wait, d.ownIDs)
+	answers, failed := d.offer(at, to, values, wait)
 	d.last = failed
 	placed := -1 // the last value with a receipt
 	for i, a := range answers {
@@ -192,10 +193,7 @@ func (d *delivery) ask(ctx, at context.Context, to *Client, wait time.Duration) 
 		if p.done {
 			continue
 		}
-		why := failed
-		if i < len(answers) {
-			why = answers[i].Err
-		}
+		why := answers[i].Err
 		p.note(node, len(d.each), why)
 		if looking == nil && (expired(why) || hasStatus(why, http.StatusConflict)) {
 			var cancel context.CancelFunc
@@ -206,7 +204,7 @@ func (d *delivery) ask(ctx, at context.Context, to *Client, wait time.Duration) 
 		case expired(why): // a correct node says that only if no other can take the value, so the order is safe
 			d.lookUp(ctx, looking, to, p)
 		case i < placed: // at another node it would come after its successors
-			p.refuse(d.believed(ctx, p))
+			p.refuse(d.believed(p))
 		case hasStatus(why, http.StatusConflict) && !d.ownIDs:
 			d.checkConflict(looking, node, p)
 		}
@@ -315,7 +313,7 @@ func promised(s api.Sealed) api.Sealed {
 
 // conclude ends the values that nearly all nodes have refused, or some while the others are silent. It reports
 // whether all values are done.
-func (d *delivery) conclude(ctx context.Context) bool {
+func (d *delivery) conclude() bool {
 	all, late := true, time.Since(d.alive) >= refusalWait
 	for i := range d.parcels {
 		p := &d.parcels[i]
@@ -331,7 +329,7 @@ func (d *delivery) conclude(ctx context.Context) bool {
 			refusals -= outsiders
 		}
 		if refusals >= d.nodes.most() || refusals > 0 && late || len(d.each) == p.count(func(r reply) bool { return r.refusal != nil && !ahead(p.ID, r.refusal) }) {
-			p.refuse(d.believed(ctx, p))
+			p.refuse(d.believed(p))
 		}
 		all = all && p.done
 	}
@@ -340,7 +338,7 @@ func (d *delivery) conclude(ctx context.Context) bool {
 
 // believed returns the refusal that most nodes agree on: as it is if the value will not be in the log, or else in an
 // [*Unsettled].
-func (d *delivery) believed(ctx context.Context, p *parcel) error {
+func (d *delivery) believed(p *parcel) error {
 	err, voices := p.err, 0
 	members := p.count(func(r reply) bool { return r.refusal != nil && !r.outsider() })
 	for _, r := range p.heard {
@@ -351,12 +349,12 @@ func (d *delivery) believed(ctx context.Context, p *parcel) error {
 			err, voices = r.refusal, alike
 		}
 	}
-	// A faulty node that is asked can cause a conflict at all others.
-	forged := len(d.each) > 1 && statusOf(err) == http.StatusConflict
 	switch {
-	case !p.sent, len(p.Payload) == 0 && voices > 0: // no block has an empty value
+	case !p.sent, voices > 0 && (len(p.Payload) == 0 || len(p.Payload) > batch.MaxPayload): // no block has such a value
 		return err
-	case expired(err), forged, p.count(func(r reply) bool { return r.holds }) > 0, voices < d.weakQuorum(ctx):
+	case len(d.each) > 1: // a faulty node can refuse it like all others, and log it
+		return &Unsettled{ID: p.ID, Err: err}
+	case expired(err), voices == 0, p.heard[0].holds:
 		return &Unsettled{ID: p.ID, Err: err}
 	}
 	return err
@@ -372,6 +370,9 @@ func (p *parcel) count(is func(reply) bool) (n int) {
 }
 
 func (p *parcel) refuse(err error) {
+	if kept, ok := err.(unsent); ok {
+		err = kept.error // callers may assert its type
+	}
 	p.answer, p.done = Answer{ID: p.ID, Err: err, Came: time.Now()}, true
 }
 

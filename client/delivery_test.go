@@ -144,7 +144,7 @@ func TestSubmitHasOneID(t *testing.T) {
 	}
 }
 
-// The client says that a value will not be in the log only if a correct node does.
+// The client says that a value will not be in the log only if it trusts its node, or the log rules the value out.
 func TestWhoIsBelieved(t *testing.T) {
 	of := func(nodes, status int) http.Handler {
 		return refusing(status, drop, reporting(api.Status{Nodes: nodes}))
@@ -182,7 +182,7 @@ func TestWhoIsBelieved(t *testing.T) {
 		"two say that f is 1":         {hosts{gone, gone, slow(of(7, 500))}, 410, false},
 		"three are f+1 of seven":      {hosts{of(7, 410), of(7, 410), of(7, 410)}, 410, true},
 		"too large for one":           {hosts{large, nil, nil, nil}, 413, false},
-		"too large for two":           {hosts{large, nil, nil, large}, 413, true},
+		"too large for two":           {hosts{large, nil, nil, large}, 413, false},
 		"too large, but one has it":   {hosts{pending, large, large, large}, 413, false},
 		"different reasons":           {hosts{large, of(4, 401)}, 413, false},
 		"early at the only node":      {hosts{of(4, 425)}, 425, false},

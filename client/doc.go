@@ -83,9 +83,16 @@
 //
 // # Faulty nodes
 //
-// A faulty node can refuse a value and still put it into the log. So a client with several nodes believes a refusal, or
-// that a value is not in the log, only if f+1 nodes say so. With fewer, the error is an [*Unsettled]. A receipt is only
-// one node's claim: [Client.Proof] gets the evidence.
+// A faulty node can put any value that it has seen into the log, even if all nodes refuse it. So a client with several
+// nodes reports a refusal only if it has sent the value to no node, or if the log itself rules the value out: it is
+// empty, too large for any block, or f+1 nodes say that its id has expired and that the log lacks it. Any other refusal,
+// such as that of an exhausted quota, is an [*Error] wrapped in an [*Unsettled].
+//
+// The client sends nothing to a node that is known to refuse it. So an invalid token, a role that cannot submit and a
+// value above the nodes' limit are plain refusals, unless they have only just become so.
+//
+// It takes f+1 nodes to say that a value is not in the log. A receipt is only one node's claim: [Client.Proof] gets the
+// evidence.
 //
 // The client limits the size of responses, events and headers, and the number of their elements. Positions in the log
 // must ascend without gaps. A response that breaks these rules causes [ErrProtocol]. If a stream is silent for too

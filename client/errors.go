@@ -86,7 +86,7 @@ func (e *Error) mayHold() bool {
 }
 
 // Unsettled is the error when it is unknown whether a value will enter the log. To find out, pass its ID and the same
-// payload to [Client.SubmitID]. Err is a refusal that too few nodes confirmed, or else the last error. If it is an
+// payload to [Client.SubmitID]. Err is a refusal that a faulty node could ignore, or else the last error. If it is an
 // [*Error] with status 410, resubmit to f+1 nodes that keep all blocks.
 type Unsettled struct {
 	ID  batch.ValueID

@@ -37,12 +37,14 @@ type standing struct {
 	cluster  bft.Hash
 	era, tip uint64
 	nodes    int
+	rules    bft.Rules
+	maxValue int
 	follower bool
 	unready  string // why; "" if it is ready
 }
 
 func standingOf(s Status) standing {
-	st := standing{cluster: s.Cluster, era: s.Era, tip: s.Height, nodes: s.Nodes, follower: s.Node < 0}
+	st := standing{cluster: s.Cluster, era: s.Era, tip: s.Height, nodes: s.Nodes, rules: s.Rules, maxValue: s.MaxValue, follower: s.Node < 0}
 	if !s.Ready {
 		st.unready = short(strings.Join(s.Unready, "; "))
 	}
@@ -51,6 +53,10 @@ func standingOf(s Status) standing {
 
 func notReady(why string) error {
 	return &Error{Status: http.StatusServiceUnavailable, Code: api.CodeNotReady, Message: why, Hint: "list more nodes of the cluster, or retry later"}
+}
+
+func readOnly() error {
+	return &Error{Status: http.StatusForbidden, Code: api.CodeReadOnly, Message: "it is a read-only follower", Hint: "send this to a node"}
 }
 
 var errUnconfirmed = notReady("no other node answers, and it cannot confirm that it is up to date")
@@ -154,7 +160,7 @@ func (c *Client) fit(ctx context.Context, heard []report, node int, needs need) 
 	}
 	switch {
 	case needs == writing && own.follower:
-		return &Error{Status: http.StatusForbidden, Code: api.CodeReadOnly, Message: "it is a read-only follower", Hint: "send this to a node"}
+		return readOnly()
 	case own.unready != "":
 		return notReady("it is not ready: " + own.unready)
 	}

@@ -126,6 +126,13 @@ func (r *reports) mark() uint64 {
 	return r.count
 }
 
+// of returns the last report of a node.
+func (r *reports) of(node int) report {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.nodes[node].report
+}
+
 type reporter struct {
 	report
 	asked  time.Time

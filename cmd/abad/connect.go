@@ -163,6 +163,8 @@ func apiError(url string, err error) error {
 		return hintf(err, "its id has expired, and too few nodes can tell whether the log has it: submit it again with --id %s, and list nodes that keep all blocks in --api", unsettled.ID)
 	case errors.As(err, &unsettled) && errors.As(err, &refused) && (refused.Status == http.StatusTooEarly || refused.Status == http.StatusConflict):
 		return hintf(err, "a faulty node could still append it under this id, so resubmitting it under a new id could duplicate it; without --id, abad submit generates ids that always work")
+	case errors.As(err, &unsettled) && errors.As(err, &refused) && (refused.Status == http.StatusUnauthorized || refused.Status == http.StatusForbidden):
+		return hintf(err, "submit it again with --id %s and a token that may submit, to find out: it will be in the log only once", unsettled.ID)
 	case errors.As(err, &unsettled):
 		return hintf(err, "submit it again with --id %s to find out: it will be in the log only once", unsettled.ID)
 	case errors.As(err, &refused) && refused.Status == http.StatusUnauthorized:
