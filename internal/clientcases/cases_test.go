@@ -30,6 +30,7 @@ var cases = map[string]func(*testing.T, *cluster, *driver){
 	"one id":           oneID,
 	"refused":          refused,
 	"unknown":          unknown,
+	"seen or unseen":   seenOrUnseen,
 	"failover":         failover,
 	"broken stream":    brokenStream,
 	"linearizable":     linearizable,
@@ -243,6 +244,61 @@ func unknown(t *testing.T, c *cluster, d *driver) {
 	d.call(c.after(liar), "submit", object{"value": own(t, "denied")}).ok(t)
 	c.has(t, own(t, "denied"), 1)
 	d.call(with(at(liar, dead(t), dead(t), dead(t)), "timeout", 10), "submit", object{"value": own(t, "alone"), "id": t.Name()}).fails(t, "Unknown")
+}
+
+// seenOrUnseen shows that the refusals of all nodes settle a write only if none has seen it, or the log rules it out.
+func seenOrUnseen(t *testing.T, c *cluster, d *driver) {
+	ops := []string{"submit", "append"}
+	write := func(value []byte) object { return object{"topic": ownTopic(t), "value": value} }
+	for _, status := range []int{400, 401, 403, 413, 422, 501} {
+		code := api.CodeOf(status)
+		liars := c.allFaulty(t, only("POST", func(w http.ResponseWriter, r *http.Request, node http.Handler) {
+			truth(r, node)
+			refuse(w, r, status, code)
+		}))
+		for _, op := range ops {
+			f := d.call(at(liars...), op, write(own(t, string(code)))).fails(t, "Unknown "+string(code))
+			if f.says(t, "the proxy says"); f.Status != status {
+				t.Errorf("the status %d has become %d", status, f.Status)
+			}
+		}
+		c.has(t, own(t, string(code)), 1)
+	}
+
+	var posts, empty atomic.Int64
+	claiming := func(name string, value int) []string {
+		return c.allFaulty(t, func(w http.ResponseWriter, r *http.Request, node http.Handler) {
+			if r.Method == http.MethodPost {
+				posts.Add(1)
+				if r.ContentLength == 0 {
+					empty.Add(1)
+				}
+			}
+			only("/v1/status", edits(func(s object) { s[name] = value }))(w, r, node)
+		})
+	}
+	strict := claiming("max_value", 2)
+	for _, op := range ops {
+		d.call(at(strict...), op, write([]byte("abc"))).fails(t, "Refused too_large")
+		d.call(at(claiming("node", -1)...), op, write([]byte("abc"))).fails(t, "Refused read_only")
+	}
+	d.call(at(claiming("rules", 2)...), "append", write([]byte("abc"))).fails(t, "Refused no_topics")
+	d.call(at(strict[0], strict[1], strict[2], c.urls[3]), "submit", write([]byte("abc"))).ok(t)
+	if posts.Load() > 0 {
+		t.Error("a node has seen a write that its status rules out")
+	}
+	for range 3 {
+		d.call(with(at(strict...), "token", "any"), "submit", write([]byte("ab"))).ok(t)
+	}
+	if empty.Load() != 1 {
+		t.Errorf("the client has asked for its role %d times", empty.Load())
+	}
+
+	invalid := c.allFaulty(t, only("POST", func(w http.ResponseWriter, r *http.Request, _ http.Handler) {
+		refuse(w, r, http.StatusUnprocessableEntity, api.CodeBadEntry)
+	}))
+	d.call(at(invalid...), "append", write([]byte("abc"))).fails(t, "Refused bad_entry")
+	d.call(at(invalid[0], strict[1], strict[2], strict[3]), "append", write([]byte("abc"))).fails(t, "Unknown")
 }
 
 func failover(t *testing.T, c *cluster, d *driver) {
@@ -542,16 +598,20 @@ func secured(t *testing.T, other *cluster, drivers []*driver) {
 		return c.run(t, append([]string{"token", "issue", "--home", home}, args...)...)
 	}
 	token, expired, foreign := issue("billing"), issue("--expires", "0.001s", "brief"), c.run(t, "token", "issue", "--home", other.homes[1], "stranger")
-	value := object{"value": []byte("hello")}
+	reader := issue("--role", "read", "reader")
+	value, entry := object{"value": []byte("hello")}, object{"topic": "a", "value": []byte("hello")}
 	refused := func(t *testing.T, d *driver, token, reason string) {
 		t.Helper()
 		d.call(with(c.all(), "token", token), "submit", value).fails(t, "Refused unauthorized").says(t, reason)
+		d.call(with(c.all(), "token", token), "append", entry).fails(t, "Refused unauthorized").says(t, reason)
 		d.call(with(c.all(), "token", token), "log", object{"follow": true}).fails(t, "Refused unauthorized").says(t, reason)
 	}
 	each(t, drivers, func(t *testing.T, d *driver) {
 		client := with(c.all(), "token", token+"\n") // as from a file
 		d.call(client, "get", object{"id": d.call(client, "submit", value).ok(t).ID}).is(t, "hello")
 		d.call(c.all(), "submit", value).fails(t, "Refused unauthorized")
+		d.call(with(c.all(), "token", reader), "submit", value).fails(t, "Refused forbidden")
+		d.call(with(c.all(), "token", reader), "append", entry).fails(t, "Refused forbidden")
 		refused(t, d, expired, "expired")
 		refused(t, d, foreign, "another cluster")
 

@@ -102,17 +102,22 @@ export class Client {
       if (receipt.id !== id || receipt.block === 0) throw malformed("the receipt is not one for this value");
       return receipt;
     };
-    return nodes.write(call, () => id, async (node, heard) => {
+    return nodes.write(call, () => id, { size: body.length }, async (node, heard) => {
       id ||= newID(heard, nodes.liars);
       try {
         return await send(node);
       } catch (error) {
         // Only now, since earlier releases do not let pages of other origins send this header.
-        if (hasStatus(error, 409) && given === undefined) return send(node, { "Abad-Own-Id": "true" });
+        if (hasStatus(error, 409) && given === undefined) {
+          return send(node, { "Abad-Own-Id": "true" }).catch((again) => {
+            if (again.unsent && nodes.several) again.unsent = false; // the node has seen the first request
+            throw again;
+          });
+        }
         if (hasStatus(error, 409) && nodes.several) {
           // Only the node that took the other value refuses this one, so the rest are asked what their logs have.
           const found = await Promise.all(nodes.all.map((other) => (other === node ? "other" : this.#locate(other, call, id, body))));
-          if (found.filter((what) => what === "other").length > nodes.liars) throw new Unknown(id, error.message);
+          if (found.filter((what) => what === "other").length > nodes.liars) throw new Unknown(id, error.message, error);
         }
         if (hasStatus(error, 410)) {
           const found = await this.#locate(node, call, id, body);

@@ -26,10 +26,15 @@ export class Unknown extends Error {
   /**
    * @param {string} id
    * @param {string} reason
+   * @param {{status?: number, code?: string}} [answer]
    */
-  constructor(id, reason) {
+  constructor(id, reason, { status = 0, code = "" } = {}) {
     super(`${id} may or may not be in the log: ${reason}`);
     this.id = id;
+    /** That of the nodes' error, or 0 if they have reported none. */
+    this.status = status;
+    /** One of docs/api.md, or empty. */
+    this.code = code;
   }
 }
 

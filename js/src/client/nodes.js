@@ -15,12 +15,14 @@ const freshGrace = 1000;
 /** Blocks by which nodes can differ that are not behind. */
 export const heightSlack = 32;
 const maxStatus = 1 << 20, maxEras = 8 << 20;
+/** The first protocol version with topics. */
+const topicRules = 3;
 const minPause = 50, maxPause = 2000;
 
 /** @param {import("../members.js").Members} m */
 const decodeStatus = (m) => ({
   cluster: toHex(m.hex("cluster", 32)), size: m.integer("nodes"), ready: m.flag("ready"), height: m.integer("height"), behind: m.integer("behind"),
-  rules: m.integer("rules"), idTime: m.integer("id_time"),
+  rules: m.integer("rules"), idTime: m.integer("id_time"), maxValue: m.integer("max_value"),
 });
 
 /**
@@ -28,11 +30,13 @@ const decodeStatus = (m) => ({
  * @property {string} url
  * @property {import("./http.js").Link} link
  * @property {ReturnType<typeof decodeStatus>} [status] the last one
+ * @property {boolean} [follower]
  * @property {Failure} [failure] of the last request for it
  * @property {number} came when that request ended
  * @property {Promise<void>} [asking]
  *
  * @typedef {Map<Node, Failure | ProofError>} Failures
+ * @typedef {{size: number, entry?: boolean}} Payload what a write would add to the log
  */
 
 /** @param {number} size */
@@ -79,6 +83,8 @@ export class Nodes {
   #size;
   /** @type {{key: string, came: number} | undefined} */
   #confirmed;
+  /** A node has confirmed the token's role. */
+  #maySubmit = false;
 
   /**
    * @param {import("./http.js").Address[]} addresses
@@ -153,7 +159,8 @@ export class Nodes {
   /** @param {Node} node */
   async #report(node) {
     try {
-      [node.status, node.failure] = [(await this.status(node, new Call(4 * turn))).status, undefined];
+      const { document, status } = await this.status(node, new Call(4 * turn));
+      [node.status, node.follower, node.failure] = [status, document.node === -1, undefined];
     } catch (error) {
       node.failure = /** @type {Failure} */ (error);
       node.link.leave?.();
@@ -277,25 +284,51 @@ export class Nodes {
   }
 
   /**
-   * Is a tour for a write. A faulty node can refuse it and log it all the same, so it is only refused if f+1 say so, and none may hold it.
+   * Keeps a write from a node that is known to refuse it, so that the usual mistakes have a certain outcome.
+   * @param {Node} node
+   * @param {Call} call
+   * @param {Payload} payload
+   */
+  async #screen(node, call, { size, entry }) {
+    const { rules = 0, maxValue = 0 } = node.status ?? {};
+    if (node.follower) throw new Failure("it is a read-only follower", { status: 403, code: "read_only" });
+    if (entry && rules < topicRules) throw new Failure(`this cluster has no topics, which need protocol version ${topicRules}`, { status: 501, code: "no_topics" });
+    if (maxValue > 0 && size > maxValue) throw new Failure(`the write is too large: ${size} bytes, and the limit is ${maxValue}`, { status: 413, code: "too_large" });
+    if (!this.#headers.Authorization || this.#maySubmit) return;
+    // The status does not show the token's role. An empty value finds that out, and no block can have it.
+    await this.request(node, call, "/v1/values", maxStatus, { body: new Uint8Array(), headers: { "Content-Type": "application/octet-stream" } }).catch((error) => {
+      if (!error.status || error.status === 403) throw error;
+      this.#maySubmit ||= error.status === 422;
+    });
+  }
+
+  /**
+   * Is a tour for a write. A faulty node that has seen it can log it, whatever all nodes answer. So with several it is refused only if none has seen
+   * it, or the log rules it out.
    * @template T
    * @param {Call} call
    * @param {() => string} id
+   * @param {Payload} payload
    * @param {(node: Node, heard: Node[]) => Promise<T>} ask
    */
-  write(call, id, ask) {
+  write(call, id, payload, ask) {
     let sent = false, held = false;
-    return this.tour(call, (node, heard) => ask(node, heard).catch((error) => {
-      if (!error.unsent) [sent, held] = [true, held || !error.refusal];
-      throw error;
-    }), (failures) => {
-      if (!sent) return call.signal?.aborted ? call.signal.reason : new Refused(reasons(failures), commonestRefusal(failures.values())[0] ?? { status: 0, code: "unreachable" });
+    return this.tour(call, async (node, heard) => {
+      if (this.several) await this.#screen(node, call, payload);
+      return ask(node, heard).catch((error) => {
+        if (!error.unsent) [sent, held] = [true, held || !error.refusal];
+        throw error;
+      });
+    }, (failures) => {
+      const answers = [...failures.values()].filter((f) => f instanceof Failure).filter((f) => f.status > 0);
       // A follower, or a node of another cluster, does not speak for the members.
-      const members = [...failures.values()].filter((f) => !(f instanceof Failure && ["read_only", "other_cluster"].includes(f.code)));
-      const refusals = commonestRefusal(members.length > 0 ? members : failures.values()), { status } = refusals[0] ?? {};
-      // An expired id may be that of a pruned value. One node can cause a conflict at all others, and log what they have no room for.
-      const open = status === 410 || (this.several && (status === 409 || status === 429));
-      return held || open || refusals.length < this.needed ? new Unknown(id(), reasons(failures)) : new Refused(reasons(failures), refusals[0]);
+      const members = answers.filter((f) => !["read_only", "other_cluster"].includes(f.code));
+      const refusal = commonestRefusal(members)[0] ?? commonestRefusal(answers)[0];
+      if (!sent) return call.signal?.aborted ? call.signal.reason : new Refused(reasons(failures), refusal ?? { status: 0, code: "unreachable" });
+      const invalid = answers.filter((f) => f.code === "bad_entry").length >= this.needed;
+      // An expired id may be that of a pruned value.
+      const certain = refusal && (this.several ? invalid : !held && refusal.status !== 410);
+      return certain ? new Refused(reasons(failures), refusal) : new Unknown(id(), reasons(failures), refusal ?? answers[0]);
     });
   }
 

@@ -94,7 +94,8 @@ export class Topic {
     if (!/^[\w-]{1,64}$/.test(id)) throw new TypeError("the id of an entry has 1 to 64 of a-z A-Z 0-9 - _");
     const nodes = this.#nodes, call = nodes.call({ signal }), writer = writerKey(signer?.publicKey).bytes;
     const message = join(`abad-entry/v1\ncluster ${await nodes.confirmedID(call).catch(unsent)}\ntopic ${this.name}\nnonce ${id}\n${condition}\n`, value);
-    const entry = toBase64(join(Uint8Array.of(0xff), "abad-entry", writer, await signer.sign(signedBytes(message)), message)), digest = toHex(hash(writer, message));
+    const signed = join(Uint8Array.of(0xff), "abad-entry", writer, await signer.sign(signedBytes(message)), message);
+    const entry = toBase64(signed), digest = toHex(hash(writer, message));
 
     /** @type {(node: Node, call: Call, after?: number) => Promise<ReturnType<typeof decodeReceipt>>} */
     const send = async (node, call, after) => {
@@ -107,7 +108,7 @@ export class Topic {
       }
       return receipt;
     };
-    const receipt = await nodes.write(call, () => id, async (node) => {
+    const receipt = await nodes.write(call, () => id, { size: signed.length, entry: true }, async (node) => {
       const receipt = await send(node, call);
       if (!nodes.several || (!condition && receipt.outcome === success)) return receipt;
       // One node's lie could make two writers win, or one repeat an entry that counts. If its block is a lie too, the next node has its turn.

@@ -22,9 +22,17 @@ export class Unknown extends Error {
     /**
      * @param {string} id
      * @param {string} reason
+     * @param {{status?: number, code?: string}} [answer]
      */
-    constructor(id: string, reason: string);
+    constructor(id: string, reason: string, { status, code }?: {
+        status?: number;
+        code?: string;
+    });
     id: string;
+    /** That of the nodes' error, or 0 if they have reported none. */
+    status: number;
+    /** One of docs/api.md, or empty. */
+    code: string;
 }
 /** Unavailable says that a read has got no usable answer. */
 export class Unavailable extends Error {

@@ -84,13 +84,15 @@ export class Nodes {
      */
     tour<T>(call: Call, ask: (node: Node, heard: Node[]) => Promise<T>, verdict?: (failures: Failures) => unknown): Promise<T>;
     /**
-     * Is a tour for a write. A faulty node can refuse it and log it all the same, so it is only refused if f+1 say so, and none may hold it.
+     * Is a tour for a write. A faulty node that has seen it can log it, whatever all nodes answer. So with several it is refused only if none has seen
+     * it, or the log rules it out.
      * @template T
      * @param {Call} call
      * @param {() => string} id
+     * @param {Payload} payload
      * @param {(node: Node, heard: Node[]) => Promise<T>} ask
      */
-    write<T>(call: Call, id: () => string, ask: (node: Node, heard: Node[]) => Promise<T>): Promise<T>;
+    write<T>(call: Call, id: () => string, payload: Payload, ask: (node: Node, heard: Node[]) => Promise<T>): Promise<T>;
     /**
      * Asks all nodes at once, and again while their answers are not enough.
      * @template T, R
@@ -136,7 +138,9 @@ export type Node = {
         behind: number;
         rules: number;
         idTime: number;
+        maxValue: number;
     } | undefined;
+    follower?: boolean | undefined;
     /**
      * of the last request for it
      */
@@ -148,6 +152,13 @@ export type Node = {
     asking?: Promise<void> | undefined;
 };
 export type Failures = Map<Node, Failure | ProofError>;
+/**
+ * what a write would add to the log
+ */
+export type Payload = {
+    size: number;
+    entry?: boolean;
+};
 import { Call } from "./http.js";
 /** @param {import("../members.js").Members} m */
 declare function decodeStatus(m: import("../members.js").Members): {
@@ -158,6 +169,7 @@ declare function decodeStatus(m: import("../members.js").Members): {
     behind: number;
     rules: number;
     idTime: number;
+    maxValue: number;
 };
 import { Failure } from "./errors.js";
 import { ProofError } from "../error.js";

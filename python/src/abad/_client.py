@@ -86,7 +86,7 @@ class Client:
                 raise ValueError(f"{address}: a token requires https: over http, anyone on the network path could read it")
         nodes = [Node(a, tls.context(members.get(a), roots) if a.tls else None, token) for a in addresses]
         key = parse_key(key).hex() if key is not None else file.key if file else None
-        self._cluster = Cluster(nodes, file.id if file else "", file.size if file else 0, key, timeout)
+        self._cluster = Cluster(nodes, file.id if file else "", file.size if file else 0, key, timeout, bool(token))
 
     def close(self) -> None:
         """Closes the connections. Calls and iterators in other threads fail within seconds."""
@@ -119,6 +119,7 @@ class Client:
 
         def send(node: Node) -> Receipt:
             nonlocal value_id
+            cluster.screen(call, node, len(body))
             value_id = headers["Idempotency-Key"] = value_id or cluster.new_id(call)  # by now a node has sent its status
             try:
                 answer = cluster.ask(call, node, "/v1/values", {"timeout": f"{call.turn():.3f}s"}, MAX_RECEIPT, body, **headers)

@@ -33,6 +33,7 @@ MAX_RETRY_AFTER = 30.0  # for a call without an end, which a faulty node could o
 
 MAX_STATUS, MAX_ERAS = 1 << 20, 8 << 20  # bytes
 FIRST_HEIGHT = 0xFFF << 36  # the time in an id that stands for height 0
+TOPIC_RULES = 3  # the first protocol version with topics
 HEIGHT_SLACK = 32  # blocks by which nodes can differ that are not behind
 CLOCK_SLACK, TIME_ZONES = 2, 15 * 3600  # seconds by which a clock may be wrong, and how far nodes that can all be faulty correct it
 
@@ -49,6 +50,8 @@ class Report(NamedTuple):
     follower: bool
     id_height: int | None  # for new ids, if the log takes heights
     offset: float  # seconds to add to this machine's clock otherwise
+    rules: int
+    max_value: int
 
 
 class Node(Endpoint):
@@ -120,13 +123,14 @@ def reading() -> Iterator[None]:
 
 
 class Cluster:
-    def __init__(self, nodes: list[Node], cluster_id: str, size: int, key: str | None, timeout: float) -> None:
+    def __init__(self, nodes: list[Node], cluster_id: str, size: int, key: str | None, timeout: float, has_token: bool) -> None:
         self.nodes, self.key, self.timeout, self.several = nodes, key, timeout, len(nodes) > 1
         self._faulty = (len(nodes) - 1) // 3
         self.liars = min(len(nodes) - 1, max(1, self._faulty))  # a client with one address trusts it
         self._most = max(len(nodes) - self.liars, self.liars + 1)  # so many can be waited for, and one of them is correct
         self._id, self._size = cluster_id, size
         self._learned_key, self._key_came = "", -inf
+        self._may_submit = not has_token  # or a node has confirmed the token's role
         self._first = 0  # where the next tour begins
         self._changed, self.closed = Condition(), Event()
 
@@ -177,8 +181,10 @@ class Cluster:
         except (ValueError, TypeError, OverflowError):
             now = time.time()
         offset = now - time.time() if CLOCK_SLACK < abs(now - time.time()) < FIRST_HEIGHT else 0
-        id_height = height + s.integer("behind") if s.integer("rules") >= 2 and not id_time else None
-        return Report(s.hex("cluster", 32).hex(), s.integer("nodes"), height, s.flag("ready"), s.raw.get("node") == -1, id_height, offset)
+        rules = s.integer("rules")
+        id_height = height + s.integer("behind") if rules >= 2 and not id_time else None
+        cluster, follower = s.hex("cluster", 32).hex(), s.raw.get("node") == -1
+        return Report(cluster, s.integer("nodes"), height, s.flag("ready"), follower, id_height, offset, rules, s.integer("max_value"))
 
     def _refresh(self, node: Node) -> None:
         report: Report | Failure
@@ -317,13 +323,33 @@ class Cluster:
                 return result
         raise Exhausted(failures, sent, held, why)
 
+    def screen(self, call: Call, node: Node, size: int, entry: bool = False) -> None:
+        """Keeps a write from a node that is known to refuse it, so that the usual mistakes have a certain outcome."""
+        report = node.report
+        if not self.several or not isinstance(report, Report):
+            return
+        if report.follower:
+            raise Failure("it is a read-only follower", "read_only", 403, sent=False)
+        if entry and report.rules < TOPIC_RULES:
+            raise Failure(f"this cluster has no topics, which need protocol version {TOPIC_RULES}", "no_topics", 501, sent=False)
+        if 0 < report.max_value < size:
+            raise Failure(f"the write is too large: {size} bytes, and the limit is {report.max_value}", "too_large", 413, sent=False)
+        if self._may_submit:
+            return
+        try:  # the status does not show the token's role. An empty value finds that out, and no block can have it
+            self.ask(call, node, "/v1/values", {}, MAX_STATUS, b"", **{"Content-Type": "application/octet-stream"})
+        except Failure as failure:
+            if failure.status in (0, 403):
+                failure.sent = False
+                raise
+            self._may_submit |= failure.status == 422
+
     def of_write(self, failed: Exhausted, write_id: str) -> Error:
-        """A faulty node can refuse a value and put it into the log all the same, so a refusal takes f+1."""
+        """Of several nodes, a faulty one can log a write that it has seen, whatever all answer, unless the log rules it out."""
         message, status, code, retry_after = failed.facts()
-        voices = sum(f.status == status and not f.passing for f in failed.failures.values())
-        # Of several nodes, a faulty one can cause a conflict at all others, or wait until their quotas have room.
-        believed = not self.several or (voices >= self.needed() and status not in (0, 409))
-        if not failed.sent or (believed and not failed.held and status != 410):
+        invalid = sum(f.code == "bad_entry" for f in failed.failures.values()) >= self.needed()
+        certain = invalid if self.several else not failed.held and status != 410
+        if not failed.sent or certain:
             return Refused(message, status, code, retry_after)
         return Unknown(f"the write with the id {write_id!r} may or may not be in the log: {message}", status, code, retry_after, write_id)
 

@@ -204,7 +204,7 @@ class Endpoint:
             pieces = _pieces(body, deadline) if body else None
             headers = {**self._headers, **headers, **({"Content-Length": str(len(body))} if body else {})}
             with suppress(BrokenPipeError, ConnectionResetError):  # the node may have answered early
-                connection.request("POST" if body else "GET", url, pieces, headers, preload_content=False, decode_content=False)
+                connection.request("GET" if body is None else "POST", url, pieces, headers, preload_content=False, decode_content=False)
             response = connection.getresponse()
             if response.status == 202:
                 raise Failure("the value is not in a block yet", "pending", passing=True)

@@ -87,7 +87,8 @@ class Topic:
             message = f"abad-entry/v1\ncluster {cluster.cluster_id(call)}\ntopic {self.name}\nnonce {nonce}\n{condition}\n".encode() + value
         except Exhausted as failed:
             raise Refused(*failed.facts()) from None
-        entry, digest = to_base64(signer.sign(message)), sha(key_bytes(signer.public_key), message)
+        signed = signer.sign(message)
+        entry, digest = to_base64(signed), sha(key_bytes(signer.public_key), message)
         counts = "changed" if condition.startswith("if-version") else "appended"
 
         def send(node: Node, after: int = 0) -> tuple[str, TopicReceipt]:
@@ -100,9 +101,13 @@ class Topic:
                     return r.string("outcome"), TopicReceipt(r.integer("count"), r.integer("block"), r.integer("index"))
             raise malformed("the receipt is not one for this entry")
 
+        def offer(node: Node) -> tuple[str, TopicReceipt]:
+            cluster.screen(call, node, len(signed), entry=True)
+            return send(node)
+
         outcome = ""
         try:
-            outcome, receipt = cluster.tour(call, send, writing=True)
+            outcome, receipt = cluster.tour(call, offer, writing=True)
             if cluster.several and (condition or outcome != counts):  # one node's lie could make two writers win, or one write twice
                 block = receipt.block
                 outcome, receipt = cluster.confirm(call, lambda node: send(node, block))
