@@ -28,7 +28,7 @@ LONGEST = ./internal/node ./cmd/abad ./internal/soak
 
 # What has goroutines, the longest first. The race detector makes tests several times as slow, and finds nothing in
 # protocols that are values, nor in daemons that a test builds and starts.
-CONCURRENT = ./internal/node . ./app ./bench ./client ./internal/beacons ./internal/doctor ./internal/follow ./internal/fresh ./internal/idindex ./internal/keygen ./internal/lab ./internal/logstore ./internal/logsync ./internal/member ./internal/metrics ./internal/node/attester ./internal/node/catchup ./internal/node/head ./internal/node/mempool ./internal/node/offline ./internal/node/outcomes ./internal/node/peers ./internal/node/rollback ./internal/node/signer ./internal/node/transfer ./internal/pace ./internal/proctest ./internal/repair ./internal/retry ./internal/server ./internal/survey ./internal/testnet ./internal/tiles ./internal/top ./internal/topics ./internal/transparency ./internal/unseal ./net ./store
+CONCURRENT = ./internal/node . ./app ./bench ./client ./internal/beacons ./internal/doctor ./internal/follow ./internal/fresh ./internal/idindex ./internal/keygen ./internal/lab ./internal/logstore ./internal/logsync ./internal/member ./internal/metrics ./internal/node/attester ./internal/node/catchup ./internal/node/head ./internal/node/mempool ./internal/node/offline ./internal/node/outcomes ./internal/node/peers ./internal/node/rollback ./internal/node/signer ./internal/node/transfer ./internal/pace ./internal/proctest ./internal/repair ./internal/retry ./internal/server ./internal/soak/machine ./internal/survey ./internal/testnet ./internal/tiles ./internal/top ./internal/topics ./internal/transparency ./internal/unseal ./net ./store
 
 # The race detector needs cgo. What the tests themselves build is built as usual, and so is in the cache.
 RACE = -race -exec 'env CGO_ENABLED=0'
@@ -75,8 +75,8 @@ check: lint test
 lint:
 	@unformatted=$$(gofmt -l .); if [ -n "$$unformatted" ]; then \
 		echo "gofmt -w these:"; echo "$$unformatted"; exit 1; fi
-	$(GO) vet -tags browser ./...
-	$(GO) tool staticcheck -tags browser ./...
+	$(GO) vet -tags browser,simulation ./...
+	$(GO) tool staticcheck -tags browser,simulation ./...
 	GOOS=js GOARCH=wasm $(GO) vet ./internal/sim/play/site
 	staticcheck=$$($(GO) tool -n staticcheck) && GOOS=js GOARCH=wasm "$$staticcheck" ./internal/sim/play/site
 	tools/eslint/run
@@ -118,8 +118,8 @@ race-slow:
 	ABAD_TESTS=slow CGO_ENABLED=1 $(GO) test $(RACE) $(TESTFLAGS) -skip '^($(ONE_BY_ONE))$$' $(CONCURRENT)
 	CGO_ENABLED=1 $(GO) test $(RACE) $(TESTFLAGS) -run '$(SLOW_COMMANDS)' ./cmd/abad
 
-## hunt: the largest searches, new seeds of the simulator, trials of real
-## daemons, and fuzz targets, each of these for HUNTTIME seconds
+## hunt: the largest searches, new seeds of the simulator, trials of whole daemons
+## in simulated and real time, and fuzz targets, each of these for HUNTTIME seconds
 hunt:
 	$(GO) run ./cmd/abad sim --seed $(HUNTSEED) --for $(HUNTTIME)s
 	ABAD_TESTS=slow ABAD_HUNT=$(HUNTTIME)s ABAD_HUNT_SEED=$(HUNTSEED) $(GO) test -v $(UNCACHED) -timeout 12h $(call having,tier\.Hunt|tier\.Seed)

@@ -99,7 +99,7 @@ func (t *trial) checkPruning() {
 }
 
 // mostDelays bounds the median latency in the end. A delay is that of the slowest link, and a write to the slowest disk.
-const mostDelays = 1000
+const mostDelays = 20
 
 // checkLatency needs simulated time, in which processors take none.
 func (t *trial) checkLatency() {

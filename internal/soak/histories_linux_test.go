@@ -21,14 +21,14 @@ func TestHistoriesOfProcesses(t *testing.T) {
 	}
 	setLoopback(t, 65536)
 	total, began := tally{}, time.Now()
-	plans, usual := plansFor(t, drawPlan(1), drawPlan(2))
+	plans, usual := plansFor(t, drawPlan(2041), drawPlan(2050), drawPlan(2233))
 	for p := range plans {
 		if !t.Run(fmt.Sprint(p.Seed), func(t *testing.T) { runProcesses(t, p, true, total) }) {
 			break
 		}
 	}
 	if usual {
-		total.want(t, killFault.name, "moving freeze", "full disk", "twins", "rot", changeFault.name, leftBehind, dead)
+		total.want(t, killFault.name, "moving freeze", "full disk", "twins", "rot", changeFault.name, outageFault.name, departureFault.name)
 	}
 	t.Logf("after %v: %v", time.Since(began).Round(time.Second), total)
 }

@@ -55,7 +55,7 @@ func falsify(answer *http.Response) error {
 	case rand.IntN(2) == 0:
 		return nil
 	case r.Method == http.MethodPost && r.URL.Path == "/v1/values": // the node has taken the value
-		refuse([]int{http.StatusGone, http.StatusGone, http.StatusConflict, http.StatusTooEarly}[rand.IntN(4)], "")
+		refuse([]int{http.StatusGone, http.StatusGone, http.StatusConflict, http.StatusTooEarly, http.StatusUnauthorized}[rand.IntN(5)], "")
 	case r.Method == http.MethodPost && r.URL.Path == "/v1/topics":
 		refuse(http.StatusUnprocessableEntity, api.CodeBadEntry)
 	case r.Method == http.MethodGet && strings.HasPrefix(r.URL.Path, "/v1/values/") && !strings.HasSuffix(r.URL.Path, "/proof"):

@@ -12,6 +12,8 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"abad/api"
+	"abad/internal/soak/knobs"
 	"abad/internal/tier"
 )
 
@@ -37,7 +39,7 @@ func TestSimulation(t *testing.T) {
 		t.Fatalf("%v\n%s\n%s", first.plan, first.report, howToRepeat(first.dir, t.Name()))
 	}
 	if usual {
-		total.want(t)
+		total.want(t, usualEvents()...)
 		s.checkEndless(t)
 	}
 }
@@ -53,13 +55,33 @@ func (s simulator) checkEndless(t *testing.T) {
 }
 
 func usualPlans(t *testing.T) (plans []plan) {
-	for seed := range uint64(8) {
+	for _, seed := range []uint64{
+		2237, 2209, 2297, 2099, 2188, 2001, 2032, 2143, 2134, 2075, 2063, 2222, 2189, 2152, 2022, 2083, 2078, 2110, 2034, 2050, 2033, 2000,
+	} {
 		plans = append(plans, drawPlan(seed))
 	}
 	for _, file := range must(filepath.Glob("testdata/plans/*.json")) {
 		plans = append(plans, readPlan(t, file))
 	}
 	return plans
+}
+
+// usualEvents returns what the usual plans must have between them.
+func usualEvents() []string {
+	want := []string{
+		dead, mute, lying, refusedTurns, liarsUpgrade, acceptedValues, leftBehind, gaps, filledGaps, editedOutcomes, loneProofs, loneBeacons,
+		repeatedEntries, forgedEntries, earlyEntries, damagedTopics, loneTopics, revokedTokens, "answered: " + manyNamesKind, "trials with 7 nodes",
+	}
+	for _, o := range []api.Outcome{api.EntryAppended, api.EntryChanged, api.EntryNotAllowed, api.EntryConditionFailed} {
+		want = append(want, entriesWith(o))
+	}
+	for _, e := range []knobs.Event{knobs.Write, knobs.Pruning, knobs.Download, knobs.Install, knobs.LastBlock} {
+		want = append(want, faultsAt(e))
+	}
+	for _, f := range faults {
+		want = append(want, f.name)
+	}
+	return want
 }
 
 // runAll runs a trial on each processor. It ends after a failure, unless goOn is set.
