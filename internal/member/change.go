@@ -169,6 +169,7 @@ func (n *Node) prepare(ctx context.Context) {
 
 // keepMaking calls makeNext again after an error, for instance while a disk is full.
 func (n *Node) keepMaking(ctx context.Context, c home.Change) {
+	defer n.Node.SetLeaving(bft.IDSet{})
 	said := ""
 	for pause := (pace.Backoff{Min: changePause, Max: maxMakePause}); ; {
 		err := n.makeNext(ctx, c)
@@ -193,6 +194,9 @@ func (n *Node) makeNext(ctx context.Context, c home.Change) error {
 		return err
 	}
 	if err := checkReaders(c, roster, n.Home.Self, n.Node.Transport().Stats().Peers); err != nil {
+		return err
+	}
+	if err := n.awaitCopies(ctx, c); err != nil {
 		return err
 	}
 	// The era cannot end without its beacons, and takes no more values then. So old blocks get theirs first.
@@ -263,12 +267,39 @@ func (n *Node) makeNext(ctx context.Context, c home.Change) error {
 	return err
 }
 
+// hasDealt reports whether this node has taken part in a change before a restart.
+func (n *Node) hasDealt(c home.Change) bool {
+	stored, _ := home.StoredChanges(n.Home.Dir) // one that cannot be read counts as new
+	return slices.ContainsFunc(stored, func(s home.Change) bool { return s.ID() == c.ID() })
+}
+
+// awaitCopies waits until the members that stay can do without the stores of those that leave.
+func (n *Node) awaitCopies(ctx context.Context, c home.Change) error {
+	var leaving bft.IDSet
+	for id, old := range n.Home.Roster.Cards() {
+		if !slices.ContainsFunc(c.Members, func(next home.Card) bool { return next.Key.Equal(old.Key) }) {
+			leaving.Add(bft.ID(id))
+		}
+	}
+	switch {
+	case leaving.Len() == 0 || leaving.Has(n.Home.Self):
+		return nil
+	case n.hasDealt(c):
+		n.Node.SetLeaving(leaving)
+		return nil
+	}
+	long := time.AfterFunc(changePatience, func() {
+		n.log.Info("the membership change waits until enough members that stay have caught up", "needed", n.quorum.Wait())
+	})
+	defer long.Stop()
+	return n.Node.PrepareToLose(ctx, leaving)
+}
+
 // awaitWanted waits until n-f members want a change that keeps the key. To deal is to entrust this node's share of the
 // present key to the next members, for good and with their f, which may be smaller. One operator's mistake must not do that.
 func (n *Node) awaitWanted(ctx context.Context, c home.Change) error {
-	stored, _ := home.StoredChanges(n.Home.Dir) // one that cannot be read counts as new
-	if slices.ContainsFunc(stored, func(s home.Change) bool { return s.ID() == c.ID() }) {
-		return nil // it has dealt before a restart
+	if n.hasDealt(c) {
+		return nil
 	}
 	for first := true; ; first = false {
 		all, err := n.changes(ctx)

@@ -143,6 +143,38 @@ func TestBlocksThatFewNodesHaveAreNotPruned(t *testing.T) {
 	})
 }
 
+// Node 1 is about to leave. In the next era, node 3 could get its state from node 0 and the faulty node 2 only.
+func TestMembersThatLeaveAreNoCopies(t *testing.T) {
+	tier.Slow(t)
+	inBubble(t, func(t *testing.T) {
+		c := newThirds(t, 4)
+		var leaving bft.IDSet
+		leaving.Add(1)
+		c.begin()
+		c.outrun()
+		prepared := make(chan error, 1)
+		go func() { prepared <- c.nodes[0].PrepareToLose(t.Context(), leaving) }()
+		prunesPast := func(block uint64) bool {
+			c.makeBlocks(2*retained, 0)
+			time.Sleep(5 * time.Second)
+			return c.nodes[0].First() > block
+		}
+		if !prunesPast(c.nodes[0].Height()+1) || len(prepared) > 0 {
+			t.Fatal("without node 3, the change must wait and pruning must not")
+		}
+		c.start(3)
+		c.await("the change", func(*Node) bool { return len(prepared) > 0 })
+		c.kill(3)
+		next := c.nodes[3].Height() + 1
+		if prunesPast(next) {
+			t.Error("node 0 has pruned what node 3 needs")
+		}
+		if c.nodes[0].SetLeaving(bft.IDSet{}); !prunesPast(next) {
+			t.Error("pruning waits for a change that was aborted")
+		}
+	})
+}
+
 func TestTransferFromPeersWithDifferentHeaders(t *testing.T) {
 	tier.Slow(t)
 	withFourAndSeven(t, func(t *testing.T, c thirds) {

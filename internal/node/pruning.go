@@ -5,6 +5,7 @@ import (
 	"slices"
 	"sync"
 
+	"abad/bft"
 	"abad/internal/codec"
 	"abad/internal/logstore"
 	"abad/internal/node/head"
@@ -28,9 +29,10 @@ type replicated struct {
 	head  *head.Head
 	store *store.Store
 
-	mu     sync.Mutex
-	known  uint64
-	stored uint64 // only run uses it
+	mu      sync.Mutex
+	known   uint64
+	leaving bft.IDSet // see [Node.SetLeaving]
+	stored  uint64    // only run uses it
 }
 
 func newReplicated(p peers.Peers, h *head.Head, s *store.Store) (*replicated, error) {
@@ -41,16 +43,59 @@ func newReplicated(p peers.Peers, h *head.Head, s *store.Store) (*replicated, er
 }
 
 func (r *replicated) height() uint64 {
+	room, _ := r.store.Room()
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	leaving := r.leaving
+	if room < store.RoomAmple { // or a faulty member could fill the disk by holding up a change
+		leaving = bft.IDSet{}
+	}
+	r.known = max(r.known, r.claimedWithout(leaving))
+	return r.known
+}
+
+// claimedWithout returns the last block that n-f members claim to have, not counting some.
+func (r *replicated) claimedWithout(some bft.IDSet) uint64 {
 	own := r.head.Certified()
 	claims := []uint64{own}
 	for id := range r.peers.Others() {
-		claims = append(claims, min(own, r.peers.Positions.Of(id).Certified))
+		if !some.Has(id) {
+			claims = append(claims, min(own, r.peers.Positions.Of(id).Certified))
+		}
 	}
-	slices.Sort(claims)
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	r.known = max(r.known, claims[len(claims)-r.peers.Quorum.Wait()])
-	return r.known
+	if slices.Sort(claims); len(claims) < r.peers.Quorum.Wait() {
+		return 0
+	}
+	return claims[len(claims)-r.peers.Quorum.Wait()]
+}
+
+// PrepareToLose returns when n-f members that stay are past all values that this node lacks, and has called [Node.SetLeaving]. So the
+// node can bring f+1 correct ones up to date in the next era, and these can supply a snapshot.
+func (n *Node) PrepareToLose(ctx context.Context, leaving bft.IDSet) error {
+	await := func() error {
+		needed := n.Lacking().Last()
+		if !n.config.Retain.All() {
+			needed = max(needed, n.replicated.height())
+		}
+		return n.peers.Positions.Changed.Wait(ctx, func() bool {
+			return n.replicated.claimedWithout(leaving) >= min(needed, n.head.Certified())
+		})
+	}
+	if err := await(); err != nil { // pruning goes on while a change waits for a dead member
+		return err
+	}
+	n.SetLeaving(leaving)
+	return await()
+}
+
+// SetLeaving says which members do not count as copies of the log when this node prunes. Once the end of the era is scheduled,
+// that cannot be taken back.
+func (n *Node) SetLeaving(leaving bft.IDSet) {
+	n.replicated.mu.Lock()
+	defer n.replicated.mu.Unlock()
+	if leaving.Len() > 0 || n.head.EraEnd() == 0 {
+		n.replicated.leaving = leaving
+	}
 }
 
 // run stores the height now and then, and when ctx ends. It does so without a retention too, which a full disk may call for later.
