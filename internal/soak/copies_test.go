@@ -94,7 +94,11 @@ func (t *trial) checkCopies(r *rand.Rand) map[*process][]client.Entry {
 				continue
 			}
 			t.try(fmt.Sprint("proof of ", e.Position(), " at ", p.name), func(ctx context.Context) error {
-				if err := t.workload.proveAt(ctx, p.target, e.ID); !p.prunes() || !t.mayLack(p, e.Block, err) {
+				err := t.workload.proveAt(ctx, p.target, e.ID)
+				if t.mayLack(p, e.Block, err) && inGap(ctx, p, e.Block) { // it happens to have the batches, but has no index there
+					_, err = p.plain.ProofAt(ctx, e.Position())
+				}
+				if !p.prunes() || !t.mayLack(p, e.Block, err) {
 					return err
 				}
 				return nil
@@ -108,6 +112,17 @@ func (t *trial) checkCopies(r *rand.Rand) map[*process][]client.Entry {
 		t.total[filledGaps]++
 	}
 	return held
+}
+
+// inGap reports whether the status of a copy says that it has skipped a block.
+func inGap(ctx context.Context, p *process, block uint64) bool {
+	s, _ := p.client.Status(ctx)
+	for _, gap := range s.Gaps {
+		if gap.First <= block && block <= gap.Last {
+			return true
+		}
+	}
+	return false
 }
 
 // alone runs a function while all other processes are frozen, so that a copy can neither ask for what it lacks nor have it signed.

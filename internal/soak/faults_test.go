@@ -142,9 +142,13 @@ func (f *trouble) crashAtEachWrite(p *process) {
 	}
 }
 
-// lastWords lets the next frames of nodes that are about to die reach only one peer. Each frame follows a write.
+// lastWords lets the next frames of nodes that are about to die reach only one peer.
 func (f *trouble) lastWords(dying []*process) (mend func()) {
-	f.awaitMoment(moment{At: knobs.Write, Writes: f.r.IntN(4)}, never, dying...)
+	for range 1 + f.r.IntN(4) {
+		if f.awaitMoment(moment{At: knobs.Frame}, never, dying...); f.caught == nil {
+			break
+		}
+	}
 	var links []link
 	for _, p := range dying {
 		peers := slices.DeleteFunc(f.plugged(), func(peer *process) bool { return peer == p || peer.isAway() })

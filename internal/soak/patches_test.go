@@ -51,6 +51,7 @@ var hostPatches = []mutants.Patch{
 	{File: "internal/node/driver.go", Old: "d.load.Busy()", New: "knobs.Here().Busy(d.load.Busy)"},
 	{File: "store/options.go", Old: "if o.BeforeWrite == nil {\n\t\treturn nil", New: "if o.BeforeWrite == nil {\n\t\treturn knobs.Here().Reach(knobs.Write)"},
 	before("internal/topics/database.go", "files := d.files\n", "_ = knobs.Here().Reach(knobs.Write)"),
+	before("internal/node/tick.go", "d.peers.SendAt(", "_ = knobs.Here().Reach(knobs.Frame)"),
 	before("internal/logstore/pruner.go", "if err := SetPruned(", "_ = knobs.Here().Reach(knobs.Pruning)"),
 	before("internal/node/transfer/received.go", "if err := t.download(", "_ = knobs.Here().Reach(knobs.Download)"),
 	before("internal/node/transfer/transfer.go", "m.Begun = true", "_ = knobs.Here().Reach(knobs.Install)"),

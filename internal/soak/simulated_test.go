@@ -75,7 +75,7 @@ func usualEvents() []string {
 	for _, o := range []api.Outcome{api.EntryAppended, api.EntryChanged, api.EntryNotAllowed, api.EntryConditionFailed} {
 		want = append(want, entriesWith(o))
 	}
-	for _, e := range []knobs.Event{knobs.Write, knobs.Pruning, knobs.Download, knobs.Install, knobs.LastBlock} {
+	for _, e := range []knobs.Event{knobs.Write, knobs.Frame, knobs.Pruning, knobs.Download, knobs.Install, knobs.LastBlock} {
 		want = append(want, faultsAt(e))
 	}
 	for _, f := range faults {

@@ -15,6 +15,7 @@ type Event string
 
 const (
 	Write     Event = "a write"
+	Frame     Event = "a frame with votes"
 	Pruning   Event = "pruning"
 	Download  Event = "the download of a snapshot"
 	Install   Event = "the installation of a snapshot"
