@@ -127,6 +127,7 @@ func (c *Client) AppendSigned(ctx context.Context, entries ...*topic.Signed) (re
 				return nil, err
 			}
 			receipts, err := node.appendAt(ctx, entries, 0, c.waitPerNode(ctx))
+			c.doubtRole(err)
 			refusal, is := errors.AsType[*Error](err)
 			refused := is && !refusal.mayHold() && !refusal.Passing() || outlasts(err) && len(entries) == 1
 			if !neverSent(err) && (!refused || len(c.each) > 1) { // a faulty node can refuse them, and log them too

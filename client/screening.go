@@ -31,6 +31,9 @@ func (c *Client) screen(ctx context.Context, node *Client) (standing, error) {
 	if at := node.at; at != nil && last.err == nil {
 		last = at.group.reports.of(at.place)
 	}
+	if last.err != nil {
+		last.maxValue = c.commonLimit()
+	}
 	status := statusOf(last.err)
 	refused := status > 0 && status < http.StatusInternalServerError
 	switch {
@@ -47,10 +50,27 @@ func (c *Client) screen(ctx context.Context, node *Client) (standing, error) {
 	switch {
 	case hasStatus(err, http.StatusUnprocessableEntity):
 		c.maySubmit.Store(true)
-	case hasStatus(err, http.StatusForbidden), refused && hasStatus(err, status), errors.Is(err, ErrUnreachable):
+	case hasStatus(err, http.StatusUnauthorized), hasStatus(err, http.StatusForbidden), refused && hasStatus(err, status), errors.Is(err, ErrUnreachable):
 		return standing{}, err
 	}
 	return last.standing, context.Cause(ctx)
+}
+
+// commonLimit returns the largest value that some correct node says it takes, or 0 if that is unknown.
+func (c *Client) commonLimit() int {
+	var limits []int
+	for node := range c.each {
+		limits = append(limits, c.reports.of(node).maxValue)
+	}
+	slices.Sort(limits)
+	return limits[len(limits)-1-c.nodes.liars()]
+}
+
+// doubtRole has the token's role checked again if a node has refused a write for it.
+func (c *Client) doubtRole(err error) {
+	if hasStatus(err, http.StatusForbidden) {
+		c.maySubmit.Store(false)
+	}
 }
 
 // offer is [Client.submitAt] for those of the values that a node may take. It returns an answer for each value. The
@@ -60,18 +80,28 @@ func (d *delivery) offer(ctx context.Context, to *Client, values []batch.Value, 
 	if err != nil {
 		return slices.Repeat([]Answer{{Err: unsent{err}}}, len(values)), err
 	}
-	fitting := slices.DeleteFunc(slices.Clone(values), func(v batch.Value) bool { return s.checkSize("the value", v.Payload) != nil })
+	// A value that only other nodes take must not be overtaken here.
+	end := slices.IndexFunc(values, func(v batch.Value) bool {
+		return s.checkSize("the value", v.Payload) != nil && len(v.Payload) <= d.commonLimit()
+	})
+	if end < 0 {
+		end = len(values)
+	}
+	fitting := slices.DeleteFunc(slices.Clone(values[:end]), func(v batch.Value) bool { return s.checkSize("the value", v.Payload) != nil })
 	got, failed := to.submitAt(ctx, fitting, wait, d.ownIDs)
 	answers := make([]Answer, len(values))
 	for i, v := range values {
 		switch err := s.checkSize("the value", v.Payload); {
 		case err != nil:
 			answers[i].Err = unsent{err}
+		case i > end:
+			answers[i].Err = unsent{errPending}
 		case len(got) == 0:
 			answers[i].Err = failed
 		default:
 			answers[i], got = got[0], got[1:]
 		}
+		d.doubtRole(answers[i].Err)
 	}
 	return answers, failed
 }

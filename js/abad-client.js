@@ -642,7 +642,7 @@ s.change&&(!t.change||n&&pr(n)&&G(t.value,M(Fe(n)))),"entry",`${r} is not the ch
 s signed for another number`),A(Mi(o,c,i),"entry",`${r}: the signature does not match the message and the writer's key`)}var Ve=class{query;count=0;#t;#e;#n;constructor(t,n){
 if(this.#t=t===null?null:st(t),this.query={...n,...n.writer&&{writer:zt(n.writer).text}},n.since&&Number.isNaN(new Date(n.since).getTime()))throw new TypeError(
 "since is not a time")}check(t){let n=kn(t),r=this.#t&&se(Mf,n.proof,"encoding"),{cluster:o,topic:s,writer:i,changes:c,height:a,count:f,offset:l,entries:u}=n,d=l+
-u.length;this.#r(n);for(let p of u)Hf(n,p);let h=this.#t&&r&&this.#s(this.#t,n,r);return h&&(this.count=f),u.length>0&&([this.count,this.#e,this.#n]=[Math.max(this.
+u.length;this.#r(n);for(let p of u)Hf(n,p);let h=this.#t&&r&&this.#o(this.#t,n,r);return h&&(this.count=f),u.length>0&&([this.count,this.#e,this.#n]=[Math.max(this.
 count,d),u.at(-1),h?.root]),(u.length>0||this.query.last)&&(this.query={topic:s,...i&&{writer:i},...c&&{changes:c},offset:d}),{cluster:o,topic:s,height:a,count:f,
 offset:l,end:d>=f,signed:h?.signed??null,entries:u.map(({number:p,block:m,index:y,time:b,writer:w,digest:g,change:E,policy:S,pruned:O,value:_})=>({number:p,block:m,
 index:y,time:new Date(b),writer:w,digest:Z(g),change:E,policy:S,pruned:O,value:_}))}}#r({topic:t,writer:n,changes:r,count:o,offset:s,entries:i}){let c=this.query,
@@ -650,7 +650,7 @@ a=!n&&!r;A(t===c.topic&&r===!!c.changes&&n===(c.writer||null),"order","the page 
 count} entries to ${o}`);let f=s;c.last?f=o-Math.min(o,c.last):c.from&&a?f=Math.min(c.from-1,o):!c.from&&!c.since&&(f=Math.min(c.offset??0,o)),A(s===f&&i.length<=
 o-s&&(i.length>0||s===o),"order",`the page has ${i.length} of ${o} entries after the first ${s}, and should begin after ${f}`),i.forEach((l,u)=>{let d=i[u-1]??this.#e;
 A((!a||l.number===s+u+1)&&!Vi(c,l)&&(!n||l.writer===n)&&(r?l.policy:!l.change),"order",`entry ${l.number} does not belong at place ${s+u+1} of the list`),A(!d||
-d.block<l.block||d.block===l.block&&d.index<l.index,"order",`entry ${l.number} is not after entry ${d?.number} in the log`)})}#s(t,n,{head:r,nodes:o,hashes:s,before:i}){
+d.block<l.block||d.block===l.block&&d.index<l.index,"order",`entry ${l.number} is not after entry ${d?.number} in the log`)})}#o(t,n,{head:r,nodes:o,hashes:s,before:i}){
 let{count:c,offset:a}=n,{header:f}=r,l=z(f.encoded),u=this.query;A(f.height===BigInt(n.height)&&Z(f.cluster)===n.cluster,"block","the head is of another block o\
 r cluster than the page");let d=Zi(r.root,Hi(n),o);A(d.count===BigInt(c),"range",`the list has ${d.count} entries, not ${c}`),A(a>0==i.length>0,"range","the rec\
 ord before the entries is missing, or there can be none");let h=n.entries.map(y=>Pi(n.topic,y)),p=Gi({count:c,root:d.root},Math.max(a-1,0),a>0?[i,...h]:h,s);A(!this.#n||
@@ -842,15 +842,15 @@ e.status===t,Hn=e=>ke(e,404)&&e.code==="not_found";var Rl=64,Ll=4,Cl=1<<18,Dl=65
 read())?.value}}}),Pn=class e{#t=new Set;#e=!1;constructor(t,n){this.deadline=dt()+t,this.signal=n}get left(){return this.#e||this.signal?.aborted?0:Math.max(0,
 this.deadline-dt())}within(t){return new e(Math.min(t,this.left),this.signal)}stop=()=>{this.#e=!0;for(let t of this.#t)t()};wait(t,n){let r,o;return new Promise(
 (s,i)=>{this.#t.add(r=()=>s(void 0)),this.signal?.addEventListener("abort",this.stop),o=setTimeout(r,Math.max(0,Math.min(t,this.left,2**31-1))),n?.then(c=>s({value:c}),
-i)}).finally(()=>{clearTimeout(o),this.#t.delete(r),this.#t.size===0&&this.signal?.removeEventListener("abort",this.stop)})}},dn=class{#t=new AbortController;#e;#n;#r=!1;#s="";#o;#c;constructor(t,n){
-this.#e=t,this.#o=this.#c=n}renew(){this.#o=this.#c}async#a(t){let n=dt(),r;try{r=await this.#e.wait(this.#o,t)}catch(o){let{message:s,unsent:i,untrusted:c}=o;throw new K(
-this.#i(c?`its certificate is not trusted: ${s}`:s),{unsent:i,passing:!c})}if(!r)throw new K("it does not answer in time",{code:"silent"});return this.#o-=dt()-
-n,r.value}#i(t){return typeof t!="string"?"":(this.#s?t.replaceAll(this.#s,"[token]"):t).slice(0,ql).replace(/[\p{Cc}\p{Cf}]/gu," ")}async open(t,n,r){this.#s=r.
-headers.Authorization?.slice(7)??"",this.#o+=(r.body?.length??0)/Rl;let o=this.#n=await this.#a(t.send(n,{...r,signal:this.#t.signal}));if(o.status===200||o.status===
+i)}).finally(()=>{clearTimeout(o),this.#t.delete(r),this.#t.size===0&&this.signal?.removeEventListener("abort",this.stop)})}},dn=class{#t=new AbortController;#e;#n;#r=!1;#o="";#s;#c;constructor(t,n){
+this.#e=t,this.#s=this.#c=n}renew(){this.#s=this.#c}async#a(t){let n=dt(),r;try{r=await this.#e.wait(this.#s,t)}catch(o){let{message:s,unsent:i,untrusted:c}=o;throw new K(
+this.#i(c?`its certificate is not trusted: ${s}`:s),{unsent:i,passing:!c})}if(!r)throw new K("it does not answer in time",{code:"silent"});return this.#s-=dt()-
+n,r.value}#i(t){return typeof t!="string"?"":(this.#o?t.replaceAll(this.#o,"[token]"):t).slice(0,ql).replace(/[\p{Cc}\p{Cf}]/gu," ")}async open(t,n,r){this.#o=r.
+headers.Authorization?.slice(7)??"",this.#s+=(r.body?.length??0)/Rl;let o=this.#n=await this.#a(t.send(n,{...r,signal:this.#t.signal}));if(o.status===200||o.status===
 202)return o;let s=o.header("retry-after"),i=/^\d+$/.test(s)?1e3*Number(s):Date.parse(s)-Date.now();throw this.failure(o.status,await this.json(Dl).catch(()=>null),
 dt()+(i||0))}failure(t,n,r){let o=this.#i(n?.error),s=this.#i(n?.hint),i=this.#i(n?.code)||(o&&t===404?"not_found":""),c=Number.isSafeInteger(n?.first)?n.first:
-void 0;return new K((o||`HTTP status ${t}`)+(s&&` (${s})`),{status:t,code:i,first:c,retryAt:r})}async read(){let t=await this.#a(this.#n.read());return t?this.#o=
-Math.min(this.#c,this.#o+t.length/Ll):this.#r=!0,t}async json(t){let n=new TextDecoder,r="",o=0;for(let s;s=await this.read();r+=n.decode(s,{stream:!0}))if((o+=
+void 0;return new K((o||`HTTP status ${t}`)+(s&&` (${s})`),{status:t,code:i,first:c,retryAt:r})}async read(){let t=await this.#a(this.#n.read());return t?this.#s=
+Math.min(this.#c,this.#s+t.length/Ll):this.#r=!0,t}async json(t){let n=new TextDecoder,r="",o=0;for(let s;s=await this.read();r+=n.decode(s,{stream:!0}))if((o+=
 s.length)>t)throw _t(`it has more than ${t} bytes`);return Cc(r)}async*events(t){let n=new TextDecoder,r="",o="",s="",i=0;for(let c;c=await this.read();)for(let[
 a,f]of n.decode(c,{stream:!0}).split(`
 `).entries()){if(a>0&&(r.startsWith("event:")?o=r.slice(6).trim():r.startsWith("data:")?s+=r.slice(5):(r===""||r==="\r")&&((o==="value"||o==="gap")&&(yield{name:o,
@@ -862,7 +862,7 @@ integer("height"),behind:e.integer("behind"),rules:e.integer("rules"),idTime:e.i
 (e-1)/3)),Pc=e=>Math.min(Pl,Hl*2**e)*(.5+Math.random()/2),ls=e=>e!==void 0&&!(e instanceof K&&e.passing),Ur=e=>ls(e)?1/0:e instanceof K?e.retryAt:0;function Ne(e,t){
 let n=new Map;for(let r of e){let o=t(r);n.set(o,[...n.get(o)??[],r])}return[...n.values()].sort((r,o)=>o.length-r.length)}var $n=e=>Ne([...e],([,{message:t}])=>t).
 map(t=>`${t.map(([{url:n}])=>n).join(", ")}: ${t[0][1].message}`).join("; ")||"no node was asked in time",fs=e=>Ne([...e].filter(t=>t instanceof K).filter(t=>t.
-refusal),t=>t.status)[0]??[],Rr=class{all;#t=0;#e;#n;#r;#s=!1;constructor(t,n,{id:r,key:o,size:s=0,token:i,timeout:c}){this.all=Ne(t,({url:a})=>a).map(([a])=>({
+refusal),t=>t.status)[0]??[],Rr=class{all;#t=0;#e;#n;#r;#o=!1;constructor(t,n,{id:r,key:o,size:s=0,token:i,timeout:c}){this.all=Ne(t,({url:a})=>a).map(([a])=>({
 url:a.url,link:n(a),came:-1/0})),this.#e=i?{Authorization:"Bearer "+i}:{},this.#n=s,this.id=r,this.key=o,this.timeout=c,this.several=this.all.length>1,this.liars=
 Math.min(this.all.length-1,Math.max(1,Nr(this.all.length))),this.most=Math.max(this.all.length-this.liars,this.liars+1)}get needed(){let t=this.all.map(n=>n.status?.
 size??0).sort((n,r)=>r-n);return this.several?1+Math.max(this.liars,Nr(this.#n),Nr(t[Nr(t.length)])):1}call({signal:t,follow:n}){return new Pn(n?1/0:this.timeout,
@@ -870,9 +870,9 @@ t)}patience(t){return Math.ceil(this.several?Math.min(Ie,Math.max(t.left/4,400))
 id},...t}}async request(t,n,r,o,{body:s,headers:i,wait:c=0}={}){let a=new dn(n,c+this.patience(n)+(r.includes("fresh=true")?Ml:0));try{let{status:f}=await a.open(
 t.link,r,{body:s,headers:this.headers(i)}),l=await a.json(o);if(f===202)throw new K("it is not in a block yet");return l}finally{a.close()}}status=async(t,n,r)=>{
 let o=await this.request(t,n,"/v1/status"+(r?"?fresh=true":""),qc),s=Ot(o,$l);if(s.size===0)throw new K("it is not a node of abad",{passing:!1});return{document:o,
-status:s}};async#o(t){try{let{document:n,status:r}=await this.status(t,new Pn(4*Ie));[t.status,t.follower,t.failure]=[r,n.node===-1,void 0]}catch(n){t.failure=n,
+status:s}};async#s(t){try{let{document:n,status:r}=await this.status(t,new Pn(4*Ie));[t.status,t.follower,t.failure]=[r,n.node===-1,void 0]}catch(n){t.failure=n,
 t.link.leave?.()}t.status?.ready===!1&&t.link.leave?.(),[t.came,t.asking]=[dt(),void 0]}async survey(t){let n=dt(),r=n+this.patience(t),o=s=>s.came>n-as;for(let s of this.
-all)s.came<n-as/2&&(s.asking??=this.#o(s));for(;;){let s=this.all.filter(l=>o(l)&&!l.failure),i=Ne(s,l=>l.status?.cluster),c=this.all.filter(l=>l.asking&&!o(l)&&
+all)s.came<n-as/2&&(s.asking??=this.#s(s));for(;;){let s=this.all.filter(l=>o(l)&&!l.failure),i=Ne(s,l=>l.status?.cluster),c=this.all.filter(l=>l.asking&&!o(l)&&
 (s.length===0||l.failure?.code!=="silent")),f=(s.length>=this.most&&(this.id||i.length===1)?c.some(l=>l.came<0)?Math.min(r,n+as):0:r)-dt();if(c.length===0||f<=0||
 t.left===0)return this.id||await this.#c(i,t),s;await t.wait(f,Promise.race(c.map(l=>l.asking)))}}async#c(t,n){let{key:r}=this,o=t.flat();if(r&&t.length>1){let i=await Promise.
 all(o.map(c=>this.request(c,n,"/v1/eras",Mc).then(a=>Oo(r,a)).catch(()=>null)));t=Ne(o.filter((c,a)=>i[a]),c=>c.status?.cluster)}let s=t[0]?.length>(t[1]?.length??
@@ -887,21 +887,22 @@ all.map(f=>Ur(o.get(f))));if(a>=t.deadline||[...o.values()].filter(ls).length>=t
 signal?.aborted)return t.signal.reason;let o=fs(n.values());return o.length>=Math.min(this.needed,this.all.length)?new Dt($n(n),o[0]):[...n.values()].find(s=>s instanceof
 it)??new je(n.size>0||!r?(r&&r+": ")+$n(n):r)}async#l(t,n,{size:r,entry:o}){let{rules:s=0,maxValue:i=0}=t.status??{};if(t.follower)throw new K("it is a read-onl\
 y follower",{status:403,code:"read_only"});if(o&&s<Hc)throw new K(`this cluster has no topics, which need protocol version ${Hc}`,{status:501,code:"no_topics"});
-if(i>0&&r>i)throw new K(`the write is too large: ${r} bytes, and the limit is ${i}`,{status:413,code:"too_large"});!this.#e.Authorization||this.#s||await this.request(
-t,n,"/v1/values",qc,{body:new Uint8Array,headers:{"Content-Type":"application/octet-stream"}}).catch(c=>{if(!c.status||c.status===403)throw c;this.#s||=c.status===
-422})}write(t,n,r,o){let s=!1,i=!1;return this.tour(t,async(c,a)=>(this.several&&await this.#l(c,t,r),o(c,a).catch(f=>{throw f.unsent||([s,i]=[!0,i||!f.refusal]),
-f})),c=>{let a=[...c.values()].filter(h=>h instanceof K).filter(h=>h.status>0),f=a.filter(h=>!["read_only","other_cluster"].includes(h.code)),l=fs(f)[0]??fs(a)[0];
-if(!s)return t.signal?.aborted?t.signal.reason:new Dt($n(c),l??{status:0,code:"unreachable"});let u=a.filter(h=>h.code==="bad_entry").length>=this.needed;return l&&
-(this.several?u:!i&&l.status!==410)?new Dt($n(c),l):new pe(n(),$n(c),l??a[0])})}async canvass(t,n,r){await this.survey(t);let o=new Map,s=new Map,i=t.within(1/0),
-c=()=>this.all.filter(l=>s.has(l)||!ls(o.get(l))).length>=this.needed,a;if(await Promise.all(this.all.map(async l=>{for(let u=0;i.left>0&&c()&&Ur(o.get(l))<i.deadline;u++){
-if(u>0&&await i.wait(Math.max(Ur(o.get(l))-dt(),Pc(u))),u>0&&await this.survey(i),i.left===0||s.has(l)&&s.size<this.needed)continue;let d=await this.#a(l,o,()=>n(
-l,i),i);d&&s.set(l,d.value),d&&s.size>=this.needed&&(a??=r([...s.values()],this.needed)),(a!==void 0||!c())&&i.stop()}})).finally(i.stop),a!==void 0)return a;let f=this.
-needed>this.all.length?`the client knows only ${this.all.length}`:`${s.size} have answered`;throw this.#f(t,o,`${this.needed} nodes must agree, and ${f}`)}confirm(t,n,r=JSON.
-stringify){return this.canvass(t,n,(o,s)=>Ne(o,r).find(i=>i.length>=s)).then(o=>o[0])}freshHeight(t){let n=new Map;return this.canvass(t,async(r,o)=>{let{height:s}=(await this.
-status(r,o,!0)).status;return n.has(r)||n.set(r,s),s},(r,o)=>{let s=[...n.values()].sort((i,c)=>i-c)[o-1];return r.filter(i=>i>=s).length>=o?s:void 0})}async confirmedID(t){
-return await this.survey(t),this.id??=await this.confirm(t,async(n,r)=>(await this.status(n,r)).status.cluster)}async confirmedKey(t){let n=this.#r;if(this.key||
-n&&dt()-n.came<2*Ie)return this.key??n?.key;let r=async(s,i)=>Ot(await this.request(s,i,"/v1/eras",Mc),c=>Z(c.hex("key",96))),o=await(n?this.confirm(t.within(this.
-patience(t)),r).catch(()=>n.key):this.confirm(t,r));return this.#r={key:o,came:dt()},o}};var $c=0xfff000000000,Zl=2**36-1,hn=e=>crypto.getRandomValues(new Uint8Array(e));function Zc(e,t){return e[6]=t<<4|e[6]&15,e[8]=128|e[8]&63,Z(e.subarray(0,16))}
+if(i>0&&r>i)throw new K(`the write is too large: ${r} bytes, and the limit is ${i}`,{status:413,code:"too_large"});!this.#e.Authorization||this.#o||await this.request(
+t,n,"/v1/values",qc,{body:new Uint8Array,headers:{"Content-Type":"application/octet-stream"}}).catch(c=>{if(!c.status||c.status===401||c.status===403)throw c;this.#o||=
+c.status===422})}write(t,n,r,o){let s=!1,i=!1;return this.tour(t,async(c,a)=>(this.several&&await this.#l(c,t,r),o(c,a).catch(f=>{throw f.unsent||([s,i]=[!0,i||
+!f.refusal]),f.status===403&&(this.#o=!1),f})),c=>{let a=[...c.values()].filter(h=>h instanceof K).filter(h=>h.status>0),f=a.filter(h=>!["read_only","other_clus\
+ter"].includes(h.code)),l=fs(f)[0]??fs(a)[0];if(!s)return t.signal?.aborted?t.signal.reason:new Dt($n(c),l??{status:0,code:"unreachable"});let u=r.entry&&a.filter(
+h=>h.code==="bad_entry").length>=this.needed;return l&&(this.several?u:!i&&l.status!==410)?new Dt($n(c),l):new pe(n(),$n(c),l??a[0])})}async canvass(t,n,r){await this.
+survey(t);let o=new Map,s=new Map,i=t.within(1/0),c=()=>this.all.filter(l=>s.has(l)||!ls(o.get(l))).length>=this.needed,a;if(await Promise.all(this.all.map(async l=>{
+for(let u=0;i.left>0&&c()&&Ur(o.get(l))<i.deadline;u++){if(u>0&&await i.wait(Math.max(Ur(o.get(l))-dt(),Pc(u))),u>0&&await this.survey(i),i.left===0||s.has(l)&&
+s.size<this.needed)continue;let d=await this.#a(l,o,()=>n(l,i),i);d&&s.set(l,d.value),d&&s.size>=this.needed&&(a??=r([...s.values()],this.needed)),(a!==void 0||
+!c())&&i.stop()}})).finally(i.stop),a!==void 0)return a;let f=this.needed>this.all.length?`the client knows only ${this.all.length}`:`${s.size} have answered`;throw this.#f(
+t,o,`${this.needed} nodes must agree, and ${f}`)}confirm(t,n,r=JSON.stringify){return this.canvass(t,n,(o,s)=>Ne(o,r).find(i=>i.length>=s)).then(o=>o[0])}freshHeight(t){
+let n=new Map;return this.canvass(t,async(r,o)=>{let{height:s}=(await this.status(r,o,!0)).status;return n.has(r)||n.set(r,s),s},(r,o)=>{let s=[...n.values()].sort(
+(i,c)=>i-c)[o-1];return r.filter(i=>i>=s).length>=o?s:void 0})}async confirmedID(t){return await this.survey(t),this.id??=await this.confirm(t,async(n,r)=>(await this.
+status(n,r)).status.cluster)}async confirmedKey(t){let n=this.#r;if(this.key||n&&dt()-n.came<2*Ie)return this.key??n?.key;let r=async(s,i)=>Ot(await this.request(
+s,i,"/v1/eras",Mc),c=>Z(c.hex("key",96))),o=await(n?this.confirm(t.within(this.patience(t)),r).catch(()=>n.key):this.confirm(t,r));return this.#r={key:o,came:dt()},
+o}};var $c=0xfff000000000,Zl=2**36-1,hn=e=>crypto.getRandomValues(new Uint8Array(e));function Zc(e,t){return e[6]=t<<4|e[6]&15,e[8]=128|e[8]&63,Z(e.subarray(0,16))}
 function ds(e){let t=typeof e=="string"?e.replace(/^"(.*)"$/,"$1"):"";if(!/^[ -~]{1,128}$/.test(t))throw new TypeError("an id has 1 to 128 printable ASCII chara\
 cters");return/^([0-9a-f]{32}|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12})$/i.test(t)?t.replaceAll("-","").toLowerCase():Zc(z("abad/key/v1",t),8)}function hs(e,t){
 let n=f=>f.sort((l,u)=>u-l),r=e.length>2*t,o=n(e.flatMap(({status:f})=>f&&f.rules>=2&&!f.idTime?[f.height+f.behind]:[])),s=n(e.map(({status:f,came:l})=>f?.idTime?

@@ -165,6 +165,8 @@ func apiError(url string, err error) error {
 		return hintf(err, "a faulty node could still append it under this id, so resubmitting it under a new id could duplicate it; without --id, abad submit generates ids that always work")
 	case errors.As(err, &unsettled) && errors.As(err, &refused) && (refused.Status == http.StatusUnauthorized || refused.Status == http.StatusForbidden):
 		return hintf(err, "submit it again with --id %s and a token that may submit, to find out: it will be in the log only once", unsettled.ID)
+	case errors.As(err, &unsettled) && errors.As(err, &refused) && refused.Status < http.StatusInternalServerError && refused.Hint != "":
+		return hintf(err, "%s; submit it again with --id %s to find out: it will be in the log only once", refused.Hint, unsettled.ID)
 	case errors.As(err, &unsettled):
 		return hintf(err, "submit it again with --id %s to find out: it will be in the log only once", unsettled.ID)
 	case errors.As(err, &refused) && refused.Status == http.StatusUnauthorized:

@@ -111,6 +111,9 @@ func New(conf Config) (*Follower, error) {
 		return nil, errors.New("a follower needs at least one node to follow")
 	}
 	conf.wait, conf.hedge = cmp.Or(conf.wait, waitForBlock), cmp.Or(conf.hedge, hedge)
+	if conf.AllHeaders {
+		conf.prunedPatience = cmp.Or(conf.prunedPatience, tilesPatience)
+	}
 	conf.prunedPatience, conf.certifyTimeout = cmp.Or(conf.prunedPatience, prunedPatience), cmp.Or(conf.certifyTimeout, certifyTimeout)
 	conf.Keys.Ended = conf.Rules.Ended
 	conf.disk.Log, conf.disk.Identity = conf.Log, codec.Marshal([]any{"follower", conf.Rules.Cluster[:]})

@@ -25,6 +25,8 @@ const (
 	// prunedPatience is how long to wait for peers that do not answer, if the others have pruned the
 	// values that come next. It is short, because these prune on meanwhile, and the filler asks the silent ones later.
 	prunedPatience = 5 * time.Second
+	// tilesPatience takes its place beside a transparency log, which a gap can end.
+	tilesPatience = time.Minute
 	// prunedPause is how often the peers are asked meanwhile.
 	prunedPause = time.Second
 	// The pause between two looks for the next era doubles from firstNextPause to lastNextPause. nextPatience is how long

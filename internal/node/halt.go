@@ -157,17 +157,21 @@ func (n *Node) bypassLost(ctx context.Context, why error) bool {
 	if !n.entered || haltOf(why) != api.HaltCorrupt {
 		return false
 	}
-	last := uint64(0)
+	return n.whileDropping(func() error { return n.transfer.Bypass(ctx, n.lastLost) }) == nil
+}
+
+// lastLost returns the last block with a corrupt record that a start needs, or 0 unless all of these are beyond repair.
+func (n *Node) lastLost() (last uint64) {
 	for _, c := range n.store.Corruptions() {
 		if !n.neededToStart(c) {
 			continue
 		}
 		if !n.repairer.Lost(c) {
-			return false
+			return 0
 		}
 		last = max(last, c.Height)
 	}
-	return last > 0 && n.whileDropping(func() error { return n.transfer.Bypass(ctx, last) }) == nil
+	return last
 }
 
 // usesPending reports whether the replica has the pending batches. After a halt for corrupt records, a new one will read them.

@@ -114,7 +114,7 @@ func (t *trial) checkCopies(r *rand.Rand) map[*process][]client.Entry {
 	return held
 }
 
-// inGap reports whether the status of a copy says that it has skipped a block.
+// inGap reports whether the status of a copy says that it lacks the values of a block.
 func inGap(ctx context.Context, p *process, block uint64) bool {
 	s, _ := p.client.Status(ctx)
 	for _, gap := range s.Gaps {
@@ -122,7 +122,7 @@ func inGap(ctx context.Context, p *process, block uint64) bool {
 			return true
 		}
 	}
-	return false
+	return len(s.Gaps) == 0 && block < s.First
 }
 
 // alone runs a function while all other processes are frozen, so that a copy can neither ask for what it lacks nor have it signed.

@@ -70,6 +70,12 @@ class Case(unittest.TestCase):
 
 
 class Answers(Case):
+    def test_entry_as_a_value(self) -> None:
+        """Correct nodes say bad_entry of a valid entry that comes as a plain value. A faulty one can log it."""
+        urls = [self.serve(lambda _: error(422, "bad_entry")) for _ in range(4)]
+        with self.assertRaises(abad.Unknown):
+            self.client(*urls).submit(b"\xffabad-entry")
+
     def test_bounds(self) -> None:
         page = json.dumps(PAGE).encode()
         chunked = b"HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n"

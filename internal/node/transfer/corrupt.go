@@ -39,13 +39,18 @@ func (t *Transfer) installParts(m mark) error {
 	return t.store.DropMeta(markMeta) // [Transfer.Watch] deletes the file
 }
 
-// Bypass is for a halted node. It makes one attempt to get a snapshot after which a start no longer reads a block. If it succeeds,
+// Bypass is for a halted node. It makes one attempt to get a snapshot after which a start no longer reads a lost block. If it succeeds,
 // the node must be opened again, and then installs it.
-func (t *Transfer) Bypass(ctx context.Context, block uint64) (err error) {
+func (t *Transfer) Bypass(ctx context.Context, lost func() (block uint64)) (err error) {
+	passes := func(height uint64) bool { block := lost(); return block > 0 && block < t.conf.RestoreFrom(height) }
+	if !passes(t.peers.Positions.Credible().Committed) { // so a correct peer has its records
+		return errAgain
+	}
 	if t.fetched, err = t.fetch(ctx, t.store.Height()+1); err != nil {
+		t.failed(err) // which logs a cause that lasts
 		return err
 	}
-	if t.conf.RestoreFrom(t.fetched.Height) <= block { // so a correct peer has its records
+	if !passes(t.fetched.Height) { // it may also have been repaired meanwhile
 		t.discard()
 		return errAgain
 	}

@@ -297,7 +297,7 @@ export class Nodes {
     if (!this.#headers.Authorization || this.#maySubmit) return;
     // The status does not show the token's role. An empty value finds that out, and no block can have it.
     await this.request(node, call, "/v1/values", maxStatus, { body: new Uint8Array(), headers: { "Content-Type": "application/octet-stream" } }).catch((error) => {
-      if (!error.status || error.status === 403) throw error;
+      if (!error.status || error.status === 401 || error.status === 403) throw error;
       this.#maySubmit ||= error.status === 422;
     });
   }
@@ -317,6 +317,7 @@ export class Nodes {
       if (this.several) await this.#screen(node, call, payload);
       return ask(node, heard).catch((error) => {
         if (!error.unsent) [sent, held] = [true, held || !error.refusal];
+        if (error.status === 403) this.#maySubmit = false;
         throw error;
       });
     }, (failures) => {
@@ -325,7 +326,7 @@ export class Nodes {
       const members = answers.filter((f) => !["read_only", "other_cluster"].includes(f.code));
       const refusal = commonestRefusal(members)[0] ?? commonestRefusal(answers)[0];
       if (!sent) return call.signal?.aborted ? call.signal.reason : new Refused(reasons(failures), refusal ?? { status: 0, code: "unreachable" });
-      const invalid = answers.filter((f) => f.code === "bad_entry").length >= this.needed;
+      const invalid = payload.entry && answers.filter((f) => f.code === "bad_entry").length >= this.needed;
       // An expired id may be that of a pruned value.
       const certain = refusal && (this.several ? invalid : !held && refusal.status !== 410);
       return certain ? new Refused(reasons(failures), refusal) : new Unknown(id(), reasons(failures), refusal ?? answers[0]);

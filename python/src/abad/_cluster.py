@@ -339,15 +339,17 @@ class Cluster:
         try:  # the status does not show the token's role. An empty value finds that out, and no block can have it
             self.ask(call, node, "/v1/values", {}, MAX_STATUS, b"", **{"Content-Type": "application/octet-stream"})
         except Failure as failure:
-            if failure.status in (0, 403):
+            if failure.status in (0, 401, 403):
                 failure.sent = False
                 raise
             self._may_submit |= failure.status == 422
 
-    def of_write(self, failed: Exhausted, write_id: str) -> Error:
+    def of_write(self, failed: Exhausted, write_id: str, entry: bool = False) -> Error:
         """Of several nodes, a faulty one can log a write that it has seen, whatever all answer, unless the log rules it out."""
         message, status, code, retry_after = failed.facts()
-        invalid = sum(f.code == "bad_entry" for f in failed.failures.values()) >= self.needed()
+        if status == 403:
+            self._may_submit = False
+        invalid = entry and sum(f.code == "bad_entry" for f in failed.failures.values()) >= self.needed()
         certain = invalid if self.several else not failed.held and status != 410
         if not failed.sent or certain:
             return Refused(message, status, code, retry_after)

@@ -114,7 +114,7 @@ class Topic:
         except Exhausted as failed:
             if outcome:
                 failed.sent = failed.held = True
-            raise cluster.of_write(failed, nonce) from None
+            raise cluster.of_write(failed, nonce, entry=True) from None
         if outcome != counts:
             why = "the condition failed" if outcome == "condition_failed" else "this key is not allowed to write that"
             raise Refused(f"{why}: the topic {self.name!r} has {receipt.number} entries", 409, outcome)
