@@ -2,29 +2,39 @@ package client_test
 
 import (
 	"net/http"
+	"net/http/httptest"
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
 
 	"abad/api"
+	"abad/client"
 	"abad/internal/server"
 	"abad/internal/server/apitest"
 )
 
 // Only the first node claims a low limit. The other three take both values.
 func TestOneLowLimitRefusesNothing(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		strict := apitest.New()
-		strict.SetMaxValue(1)
-		usual := must(server.New(server.Config{Node: apitest.New()}))
-		c := sealer(t, nil, must(server.New(server.Config{Node: strict})), usual, usual, usual)
-		for call := range 3 {
-			if err := c.SubmitAll(t.Context(), [][]byte{[]byte("long"), []byte("a")})[0].Err; err != nil {
-				t.Errorf("call %d, unknown %v: %v", call, isUnsettled(err), err)
-			}
+	strict := apitest.New()
+	strict.SetMaxValue(1)
+	var urls []string
+	for i := range 4 {
+		node := strict
+		if i > 0 {
+			node = apitest.New()
 		}
-	})
+		s := httptest.NewServer(must(server.New(server.Config{Node: node})))
+		t.Cleanup(s.Close)
+		urls = append(urls, s.URL)
+	}
+	c := must(client.New(client.Config{URL: urls[0], Others: urls[1:]}))
+	defer c.Close()
+	for i, a := range c.SubmitAll(t.Context(), [][]byte{[]byte("long"), []byte("a")}) {
+		if a.Err != nil {
+			t.Errorf("value %d: %v", i, a.Err)
+		}
+	}
 }
 
 // refusingAll is a node that looks well, and answers writes with a status. It counts those that are not empty.

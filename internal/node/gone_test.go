@@ -165,6 +165,7 @@ func TestMembersThatLeaveAreNoCopies(t *testing.T) {
 		c.start(3)
 		c.await("the change", func(*Node) bool { return len(prepared) > 0 })
 		c.kill(3)
+		time.Sleep(2 * time.Minute) // its snapshot holds up pruning too
 		next := c.nodes[3].Height() + 1
 		if prunesPast(next) {
 			t.Error("node 0 has pruned what node 3 needs")
