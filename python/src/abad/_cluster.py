@@ -130,7 +130,8 @@ class Cluster:
         self._most = max(len(nodes) - self.liars, self.liars + 1)  # so many can be waited for, and one of them is correct
         self._id, self._size = cluster_id, size
         self._learned_key, self._key_came = "", -inf
-        self._may_submit = not has_token  # or a node has confirmed the token's role
+        self._has_token = has_token
+        self._may_submit = False  # a node has confirmed the token's role
         self._first = 0  # where the next tour begins
         self._changed, self.closed = Condition(), Event()
 
@@ -334,7 +335,7 @@ class Cluster:
             raise Failure(f"this cluster has no topics, which need protocol version {TOPIC_RULES}", "no_topics", 501, sent=False)
         if 0 < report.max_value < size:
             raise Failure(f"the write is too large: {size} bytes, and the limit is {report.max_value}", "too_large", 413, sent=False)
-        if self._may_submit:
+        if not self._has_token or self._may_submit:
             return
         try:  # the status does not show the token's role. An empty value finds that out, and no block can have it
             self.ask(call, node, "/v1/values", {}, MAX_STATUS, b"", **{"Content-Type": "application/octet-stream"})
