@@ -38,7 +38,7 @@ func reopening(ctx context.Context, dir string, o Options, settings func() (home
 		}
 		again, p := errors.Is(why, node.ErrReopen), shortage(why)
 		if !again && p == nil || ctx.Err() != nil || unread != nil {
-			return why
+			return unlessStopped(ctx, why)
 		}
 		if time.Since(began) > longestReopenPause {
 			pauses.Reset()

@@ -101,9 +101,9 @@ func (n *Node) Run(ctx context.Context) error {
 	return ErrNextEra
 }
 
-// unlessStopped returns nil for an error that only says that ctx has ended.
+// unlessStopped returns nil for an error that only says that ctx has ended, or asks for a restart after that.
 func unlessStopped(ctx context.Context, err error) error {
-	if ctx.Err() != nil && (errors.Is(err, ctx.Err()) || errors.Is(err, context.Cause(ctx))) {
+	if ctx.Err() != nil && (errors.Is(err, ctx.Err()) || errors.Is(err, context.Cause(ctx)) || errors.Is(err, ErrReopen)) {
 		return nil
 	}
 	return err
