@@ -34,8 +34,9 @@ func (f *trouble) depart() {
 		p.role = departed
 		p.faulty.Store(true)
 	}
+	mend := func() {}
 	if f.moment.At != knobs.LastBlock && f.r.IntN(4) > 0 {
-		defer f.lastWords(victims)()
+		mend = f.lastWords(victims)
 	}
 	for _, p := range victims {
 		fate := oneOf(f.r, dead, dead, mute, lying)
@@ -55,6 +56,9 @@ func (f *trouble) depart() {
 		f.note("%s is %s", p.name, fate)
 		f.total[fate]++
 		f.tellKnobs(p)
+	}
+	if f.r.IntN(2) == 0 { // otherwise each is heard by one peer only, for good
+		mend()
 	}
 }
 
