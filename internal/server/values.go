@@ -16,6 +16,7 @@ import (
 	"abad/api"
 	"abad/batch"
 	"abad/internal/logstore"
+	"abad/ledger"
 	"abad/seal"
 	"abad/topic"
 )
@@ -279,15 +280,23 @@ func (s *Server) getValue(r *http.Request) (any, error) {
 	if h, ok := s.recent.find(id); ok {
 		now, cancel := context.WithCancel(r.Context())
 		cancel() // so that Wait does not wait
+		retry := mayBePrunedRetry(id, err)
 		switch receipt, err := h.ticket.Wait(now, h.at); {
 		case err == nil: // ahead of this node's log, or pruned
 			return api.Value{ID: id, State: api.Decided, Block: receipt.Block, Index: receipt.Index}, nil
-		case errors.Is(err, context.Canceled):
+		case errors.Is(err, context.Canceled) && !retry:
 			return api.Value{ID: id, State: api.Undecided}, nil
 		}
-		// The node has refused it in the end.
 	}
 	return nil, err
+}
+
+// mayBePrunedRetry reports whether an accepted value may be in a pruned block already, given the error of [Server.find]. An id
+// without a birth counts as new once it is pruned.
+func mayBePrunedRetry(id batch.ValueID, notFound error) bool {
+	p, is := errors.AsType[*problem](notFound)
+	_, hasHeight := id.Height()
+	return is && p.code == api.CodePruned && (hasHeight || ledger.TimeOf(id.Birth()) > 0)
 }
 
 // find returns the first value with an id, or the answer for a client.

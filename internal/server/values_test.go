@@ -346,6 +346,25 @@ func TestValueByID(t *testing.T) {
 	s.want(s.call("GET", "/v1/values/%C3%A9", ""), 400, "printable ASCII")
 }
 
+// pruning is a node at which any value may have been in a pruned block.
+type pruning struct{ server.Node }
+
+func (pruning) Find(context.Context, batch.ValueID) (mempool.Receipt, error) {
+	return mempool.Receipt{}, logstore.ErrPruned
+}
+
+// The retry of a pruned value is not pending: the log has it, and will not take it again.
+func TestLookupOfARetryAfterPruning(t *testing.T) {
+	s := serve(t, func(c *server.Config) { c.Node = pruning{c.Node} })
+	s.log.Hold()
+	for key, want := range map[string]int{"fff00000-0000-7000-8000-000000000001": 410, "01900000-0000-7000-8000-000000000001": 410, "a-text": 200} {
+		if w := s.call("POST", "/v1/values?wait=false", "x", "Idempotency-Key", key); w.Code != 202 {
+			t.Fatalf("%s: %d %s", key, w.Code, w.Body)
+		}
+		s.want(s.call("GET", "/v1/values/"+key, ""), want, "")
+	}
+}
+
 // lost is a node that no longer has the blocks that could have a value.
 type lost struct{ server.Node }
 

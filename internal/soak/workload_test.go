@@ -486,7 +486,7 @@ func (w *workload) lookUp(ctx context.Context, r *rand.Rand) error {
 			if found.State == api.Decided {
 				w.h.placed("a lookup at "+r.by, v, client.Position{Block: found.Block, Index: found.Index})
 			} else if logged {
-				w.h.violate("fresh reads", "%s does not find %s, which is at %v", r.by, v.label, w.h.facts[v.place()])
+				w.h.violate("fresh reads", "%s does not find %s (state %q), which is at %v", r.by, v.label, found.State, w.h.facts[v.place()])
 			}
 		})
 	})
