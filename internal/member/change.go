@@ -152,6 +152,7 @@ func (n *Node) prepare(ctx context.Context) {
 			if !wants.IsZero() && n.Node.Succeed(ctx, bft.Hash{}) != nil {
 				return // the node is stopping
 			}
+			n.Node.SetLeaving(bft.IDSet{})
 			running, cancel := context.WithCancel(ctx)
 			wants, stop = now, cancel
 			n.wants.Store(nil)
@@ -169,7 +170,6 @@ func (n *Node) prepare(ctx context.Context) {
 
 // keepMaking calls makeNext again after an error, for instance while a disk is full.
 func (n *Node) keepMaking(ctx context.Context, c home.Change) {
-	defer n.Node.SetLeaving(bft.IDSet{})
 	said := ""
 	for pause := (pace.Backoff{Min: changePause, Max: maxMakePause}); ; {
 		err := n.makeNext(ctx, c)
