@@ -158,6 +158,9 @@ func (n *Node) prepare(ctx context.Context) {
 			n.wants.Store(nil)
 			n.Node.Reports.Want(nil)
 			if c != nil && err == nil {
+				if n.hasDealt(*c) { // the others can finish the change, whatever holds it up here
+					n.Node.SetLeaving(n.leavers(*c))
+				}
 				n.Node.Reports.Want(c.Encode())
 				work.Go(func() { n.keepMaking(running, *c) })
 			}
@@ -273,19 +276,23 @@ func (n *Node) hasDealt(c home.Change) bool {
 	return slices.ContainsFunc(stored, func(s home.Change) bool { return s.ID() == c.ID() })
 }
 
-// awaitCopies waits until the members that stay can do without the stores of those that leave.
-func (n *Node) awaitCopies(ctx context.Context, c home.Change) error {
-	var leaving bft.IDSet
+// leavers returns the members that a change removes, or none if this node is among them.
+func (n *Node) leavers(c home.Change) (leaving bft.IDSet) {
 	for id, old := range n.Home.Roster.Cards() {
 		if !slices.ContainsFunc(c.Members, func(next home.Card) bool { return next.Key.Equal(old.Key) }) {
 			leaving.Add(bft.ID(id))
 		}
 	}
-	switch {
-	case leaving.Len() == 0 || leaving.Has(n.Home.Self):
-		return nil
-	case n.hasDealt(c):
-		n.Node.SetLeaving(leaving)
+	if leaving.Has(n.Home.Self) {
+		return bft.IDSet{}
+	}
+	return leaving
+}
+
+// awaitCopies waits until the members that stay can do without the stores of those that leave.
+func (n *Node) awaitCopies(ctx context.Context, c home.Change) error {
+	leaving := n.leavers(c)
+	if leaving.Len() == 0 || n.hasDealt(c) {
 		return nil
 	}
 	long := time.AfterFunc(changePatience, func() {

@@ -96,3 +96,12 @@ func TestStoppingKeepsTheCopiesForAChange(t *testing.T) {
 		t.Error("the member that leaves counts as a copy")
 	}
 }
+
+// After a restart, the node has not seen which release node 3 runs. The others can finish the change all the same.
+func TestCopiesAreKeptWhileNamesWait(t *testing.T) {
+	tier.Slow(t)
+	r := newRemoval(t, "alice")
+	if r.resume(); r.mayPrune() {
+		t.Error("the member that leaves counts as a copy")
+	}
+}
