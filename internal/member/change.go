@@ -133,7 +133,7 @@ func (n *Node) prepare(ctx context.Context) {
 	defer work.Wait()
 	stop := func() {}
 	defer func() { stop() }()
-	for {
+	for first := true; ; first = false {
 		c, err := home.ReadChange(n.Home.Dir)
 		if c != nil && err == nil {
 			err = home.CanEnter(n.Home.Dir) // the command may have seen other mounts
@@ -158,11 +158,12 @@ func (n *Node) prepare(ctx context.Context) {
 			n.wants.Store(nil)
 			n.Node.Reports.Want(nil)
 			if c != nil && err == nil {
-				if n.hasDealt(*c) { // the others can finish the change, whatever holds it up here
+				resumed := first && n.hasDealt(*c)
+				if resumed { // the others can finish the change, whatever holds it up here
 					n.Node.SetLeaving(n.leavers(*c))
 				}
 				n.Node.Reports.Want(c.Encode())
-				work.Go(func() { n.keepMaking(running, *c) })
+				work.Go(func() { n.keepMaking(running, *c, resumed) })
 			}
 		}
 		if pace.Sleep(ctx, changePause) != nil {
@@ -172,10 +173,10 @@ func (n *Node) prepare(ctx context.Context) {
 }
 
 // keepMaking calls makeNext again after an error, for instance while a disk is full.
-func (n *Node) keepMaking(ctx context.Context, c home.Change) {
+func (n *Node) keepMaking(ctx context.Context, c home.Change, resumed bool) {
 	said := ""
 	for pause := (pace.Backoff{Min: changePause, Max: maxMakePause}); ; {
-		err := n.makeNext(ctx, c)
+		err := n.makeNext(ctx, c, resumed)
 		if err == nil || ctx.Err() != nil {
 			return
 		}
@@ -191,7 +192,7 @@ func (n *Node) keepMaking(ctx context.Context, c home.Change) {
 }
 
 // makeNext takes part in making the key for a change, and tells the node when the next era can begin.
-func (n *Node) makeNext(ctx context.Context, c home.Change) error {
+func (n *Node) makeNext(ctx context.Context, c home.Change, resumed bool) error {
 	roster := n.Home.Roster
 	if err := check(c, roster); err != nil {
 		return err
@@ -199,7 +200,7 @@ func (n *Node) makeNext(ctx context.Context, c home.Change) error {
 	if err := checkReaders(c, roster, n.Home.Self, n.Node.Transport().Stats().Peers); err != nil {
 		return err
 	}
-	if err := n.awaitCopies(ctx, c); err != nil {
+	if err := n.awaitCopies(ctx, c, resumed); err != nil {
 		return err
 	}
 	// The era cannot end without its beacons, and takes no more values then. So old blocks get theirs first.
@@ -289,10 +290,11 @@ func (n *Node) leavers(c home.Change) (leaving bft.IDSet) {
 	return leaving
 }
 
-// awaitCopies waits until the members that stay can do without the stores of those that leave.
-func (n *Node) awaitCopies(ctx context.Context, c home.Change) error {
+// awaitCopies waits until the members that stay can do without the stores of those that leave. A change that is resumed after a
+// restart has waited before. One that was aborted waits again, because pruning has gone on.
+func (n *Node) awaitCopies(ctx context.Context, c home.Change, resumed bool) error {
 	leaving := n.leavers(c)
-	if leaving.Len() == 0 || n.hasDealt(c) {
+	if leaving.Len() == 0 || resumed {
 		return nil
 	}
 	long := time.AfterFunc(changePatience, func() {

@@ -105,3 +105,17 @@ func TestCopiesAreKeptWhileNamesWait(t *testing.T) {
 		t.Error("the member that leaves counts as a copy")
 	}
 }
+
+func TestAnAbortedChangeWaitsForCopiesAgain(t *testing.T) {
+	tier.Slow(t)
+	r := newRemoval(t, "")
+	r.resume()
+	r.must(home.WriteChange(r.Home.Dir, nil))
+	if r.awaitWorking(false); !r.mayPrune() {
+		t.Fatal("pruning waits for a change that was aborted")
+	}
+	r.must(home.WriteChange(r.Home.Dir, &r.change))
+	if time.Sleep(2 * changePause); r.wants.Load() != nil {
+		t.Error("the change goes on without node 3")
+	}
+}
