@@ -44,6 +44,7 @@ type parcel struct {
 type reply struct {
 	refusal error // nil: it may still take the value
 	holds   bool  // it may have taken the value
+	unasked bool  // it was not offered the value, see [errHeldBack]
 	denies  bool  // the id has expired there, and its log does not have the value
 }
 
@@ -111,7 +112,7 @@ func (d *delivery) run(ctx context.Context) error {
 		}
 		return cmp.Or(err, errPending)
 	}}
-	round.skip = func(node *Client) bool { return len(d.openAt(node.index)) == 0 }
+	round.skip = func(node *Client) bool { return len(d.dueAt(node.index)) == 0 }
 	round.barred = func(node *Client, why error) {
 		for _, p := range d.openAt(node.index) {
 			p.note(node.index, len(d.each), unsent{why})
@@ -158,11 +159,29 @@ func (d *delivery) refuseForQuotas() {
 // openAt returns the values that a node may still take.
 func (d *delivery) openAt(node int) (open []*parcel) {
 	for i := range d.parcels {
-		if p := &d.parcels[i]; !p.done && (p.heard == nil || p.heard[node].refusal == nil || ahead(p.ID, p.heard[node].refusal)) {
+		if p := &d.parcels[i]; !p.done && !p.refusedAt(node) {
 			open = append(open, p)
 		}
 	}
 	return open
+}
+
+// dueAt returns those of them that overtake no value which this node has refused, and another may still take.
+func (d *delivery) dueAt(node int) (due []*parcel) {
+	for i := range d.parcels {
+		switch p := &d.parcels[i]; {
+		case p.done:
+		case p.refusedAt(node):
+			return due
+		default:
+			due = append(due, p)
+		}
+	}
+	return due
+}
+
+func (p *parcel) refusedAt(node int) bool {
+	return p.heard != nil && p.heard[node].refusal != nil && !ahead(p.ID, p.heard[node].refusal)
 }
 
 // ahead reports whether a node has refused an id because of a height that it may reach in a moment.
@@ -175,7 +194,7 @@ func ahead(id batch.ValueID, err error) bool {
 // last value without an answer.
 func (d *delivery) ask(ctx, at context.Context, to *Client, wait time.Duration) (err error) {
 	node := to.index
-	open := d.openAt(node)
+	open := d.dueAt(node)
 	values := make([]batch.Value, len(open))
 	for i, p := range open {
 		values[i] = p.Value
@@ -208,7 +227,7 @@ func (d *delivery) ask(ctx, at context.Context, to *Client, wait time.Duration) 
 		case hasStatus(why, http.StatusConflict) && !d.ownIDs:
 			d.checkConflict(looking, node, p)
 		}
-		if !p.done {
+		if !p.done && !errors.Is(why, errHeldBack) {
 			err = why
 		}
 	}
@@ -225,6 +244,7 @@ func (p *parcel) note(node, nodes int, err error) {
 	}
 	r := &p.heard[node]
 	p.err, p.sent, r.refusal = err, p.sent || !neverSent(err), nil
+	r.unasked = errors.Is(err, errHeldBack)
 	refused, ok := errors.AsType[*Error](err)
 	if !neverSent(err) && (!ok || refused.mayHold()) {
 		r.holds = true
@@ -318,6 +338,10 @@ func (d *delivery) conclude() bool {
 	for i := range d.parcels {
 		p := &d.parcels[i]
 		if p.done {
+			continue
+		}
+		if p.count(func(r reply) bool { return r.unasked }) > 0 {
+			all = false
 			continue
 		}
 		refusals := p.count(func(r reply) bool { return r.refusal != nil })

@@ -86,3 +86,34 @@ func TestTooLargeBesideADeadNode(t *testing.T) {
 		}
 	})
 }
+
+// duplexRecorder can answer a stream of values.
+type duplexRecorder struct{ *httptest.ResponseRecorder }
+
+func (duplexRecorder) EnableFullDuplex() error { return nil }
+
+// The first node takes only the second value, and the others are busy at first.
+func TestNoValueOvertakesAtALowLimit(t *testing.T) {
+	for _, others := range []int{3, 1} {
+		synctest.Test(t, func(t *testing.T) {
+			log, free := must(server.New(server.Config{Node: apitest.New()})), time.Now().Add(2*time.Second)
+			limited := func(size int) http.HandlerFunc {
+				return func(w http.ResponseWriter, r *http.Request) {
+					switch {
+					case r.Method == http.MethodGet:
+						reporting(api.Status{Nodes: 4, Ready: true, MaxValue: size}).ServeHTTP(w, r)
+					case size > 1 && time.Now().Before(free):
+						replying(http.StatusTooManyRequests, api.Error{Error: "busy"}).ServeHTTP(w, r)
+					default:
+						log.ServeHTTP(duplexRecorder{w.(*httptest.ResponseRecorder)}, r)
+					}
+				}
+			}
+			c := sealer(t, nil, []http.Handler{limited(1), limited(9), limited(9), limited(9)}[:1+others]...)
+			a := c.SubmitAll(t.Context(), [][]byte{[]byte("long"), []byte("a")})
+			if a[0].Err != nil || a[1].Err != nil || a[0].Receipt.Block > a[1].Receipt.Block {
+				t.Errorf("beside %d others: %+v", others, a)
+			}
+		})
+	}
+}

@@ -73,6 +73,8 @@ func (c *Client) doubtRole(err error) {
 	}
 }
 
+var errHeldBack = errors.New("the value was not sent, because an earlier one has no answer yet")
+
 // offer is [Client.submitAt] for those of the values that a node may take. It returns an answer for each value. The
 // error is that of the request as a whole.
 func (d *delivery) offer(ctx context.Context, to *Client, values []batch.Value, wait time.Duration) ([]Answer, error) {
@@ -80,22 +82,19 @@ func (d *delivery) offer(ctx context.Context, to *Client, values []batch.Value, 
 	if err != nil {
 		return slices.Repeat([]Answer{{Err: unsent{err}}}, len(values)), err
 	}
-	// A value that only other nodes take must not be overtaken here.
-	end := slices.IndexFunc(values, func(v batch.Value) bool {
-		return s.checkSize("the value", v.Payload) != nil && len(v.Payload) <= d.commonLimit()
-	})
+	// Another node may take a value that is too large here, so the later ones wait.
+	end := slices.IndexFunc(values, func(v batch.Value) bool { return s.checkSize("the value", v.Payload) != nil })
 	if end < 0 {
 		end = len(values)
 	}
-	fitting := slices.DeleteFunc(slices.Clone(values[:end]), func(v batch.Value) bool { return s.checkSize("the value", v.Payload) != nil })
-	got, failed := to.submitAt(ctx, fitting, wait, d.ownIDs)
+	got, failed := to.submitAt(ctx, values[:end], wait, d.ownIDs)
 	answers := make([]Answer, len(values))
 	for i, v := range values {
 		switch err := s.checkSize("the value", v.Payload); {
 		case err != nil:
 			answers[i].Err = unsent{err}
 		case i > end:
-			answers[i].Err = unsent{errPending}
+			answers[i].Err = unsent{errHeldBack}
 		case len(got) == 0:
 			answers[i].Err = failed
 		default:
