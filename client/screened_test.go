@@ -117,3 +117,15 @@ func TestNoValueOvertakesAtALowLimit(t *testing.T) {
 		})
 	}
 }
+
+// Only a follower claims a high limit.
+func TestOneHighLimitSendsNothingToADeadNode(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		strict := reporting(api.Status{Nodes: 7, Ready: true, MaxValue: 1})
+		generous := reporting(api.Status{Node: -1, Nodes: 7, Ready: true, MaxValue: 9})
+		c := sealer(t, nil, generous, strict, strict, strict, strict, strict, replying(http.StatusBadGateway, api.Error{Error: "no upstream"}))
+		if unknown, err := kindsOfWrites["a value"](t, c); unknown {
+			t.Error(err)
+		}
+	})
+}

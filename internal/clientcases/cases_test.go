@@ -299,6 +299,20 @@ func seenOrUnseen(t *testing.T, c *cluster, d *driver) {
 	}))
 	d.call(at(invalid...), "append", write([]byte("abc"))).fails(t, "Refused bad_entry")
 	d.call(at(invalid[0], strict[1], strict[2], strict[3]), "append", write([]byte("abc"))).fails(t, "Unknown")
+	d.call(at(invalid...), "submit", write([]byte("abc"))).fails(t, "Unknown bad_entry")
+
+	// The token's role is confirmed, then lowered, and then the token ends. The statuses show none of that.
+	var answer atomic.Int64
+	refusing := with(at(c.allFaulty(t, only("POST", func(w http.ResponseWriter, r *http.Request, _ http.Handler) {
+		refuse(w, r, int(answer.Load()), api.CodeOf(int(answer.Load())))
+	}))...), "token", "any")
+	for _, step := range []struct {
+		status int64
+		want   string
+	}{{422, "Unknown"}, {403, "Unknown"}, {403, "Refused"}, {401, "Refused"}} {
+		answer.Store(step.status)
+		d.call(refusing, "submit", write([]byte("abc"))).fails(t, step.want)
+	}
 }
 
 func failover(t *testing.T, c *cluster, d *driver) {

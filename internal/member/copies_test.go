@@ -119,3 +119,20 @@ func TestAnAbortedChangeWaitsForCopiesAgain(t *testing.T) {
 		t.Error("the change goes on without node 3")
 	}
 }
+
+func TestALeaverKeepsNoCopies(t *testing.T) {
+	h := load(t, newHomes(t, 4)[0])
+	if leaving := (&Node{Home: h}).leavers(home.Change{Members: h.Roster.Cards()[1:]}); leaving.Len() > 0 {
+		t.Error("a member waits for copies before it leaves")
+	}
+}
+
+// Node 3 may have dealt, and then failed for good.
+func TestAResumedChangeDoesNotWaitForCopies(t *testing.T) {
+	tier.Slow(t)
+	r := newRemoval(t, "")
+	if !r.mayPrune() {
+		t.Fatal("there is nothing to wait for")
+	}
+	r.resume()
+}

@@ -12,9 +12,11 @@ import (
 
 	"abad/batch"
 	"abad/bft"
+	"abad/internal/codec"
 	"abad/internal/logstore"
 	"abad/internal/outcome"
 	"abad/internal/tier"
+	"abad/internal/wire"
 	"abad/store"
 )
 
@@ -169,4 +171,50 @@ func TestStartWithoutARecordThatPeersHavePruned(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestNoBypassThatCannotHelp(t *testing.T) {
+	tier.Slow(t)
+	inBubble(t, func(t *testing.T) {
+		c := newThirds(t, 4)
+		var asked atomic.Bool
+		for _, i := range c.steady {
+			c.confs[i].hooks.answer = func(_ context.Context, kind byte, honest func() ([]byte, error)) ([]byte, error) {
+				if kind == wire.AskSnapshot {
+					asked.Store(true)
+				}
+				return honest()
+			}
+		}
+		c.confs[0].Retain.Blocks, c.confs[1].Retain.Blocks = 0, 0
+		c.begin()
+		rotten := c.makeBlocks(1, 3)
+		c.kill(3)
+		last := rotten
+		for c.nodes[0].firstRemembered() <= rotten {
+			last = c.makeBlocks(10, 0)
+		}
+		c.quiet()
+		c.change(3, func(s *store.Store) error { return s.SetMeta(twoLogsMeta, codec.Marshal("a halt that lasts")) })
+		c.start(3)
+		time.Sleep(time.Second)
+		asked.Store(false)
+		bypass := c.nodes[3].transfer.Bypass
+		if bypass(t.Context(), func() uint64 { return last }) == nil || asked.Load() {
+			t.Error("the node asks for a snapshot that needs the lost block too")
+		}
+		repairedMeanwhile := func() uint64 {
+			if asked.Load() {
+				return 0
+			}
+			return rotten
+		}
+		if err := bypass(t.Context(), repairedMeanwhile); err == nil || !asked.Load() {
+			t.Errorf("for a record that was repaired meanwhile: asked %v, %v", asked.Load(), err)
+		}
+		atEach(c.steady, c.kill)
+		if bypass(t.Context(), func() uint64 { return rotten }) == nil || c.nodes[3].transfer.Progress().Blocked == "" {
+			t.Error("the node does not say why it gets no snapshot")
+		}
+	})
 }
