@@ -125,6 +125,30 @@ func (r *Reader) Anchor(ctx context.Context) {
 	}
 }
 
+// AnchorGaps gets a certificate for the last block before each gap in the headers. An outage can begin before that block has one,
+// and no later certificate reaches across the gap. It returns when the store proves all these blocks, or ctx ends.
+func (r *Reader) AnchorGaps(ctx context.Context) {
+	for pause := (pace.Backoff{Min: firstAnchorPause, Max: time.Minute}); ; {
+		failed := false
+		for _, gap := range r.conf.Store.Gaps() {
+			if last := gap.First - 1; r.hasUnprovedValues(last) && (last > r.conf.Certified() || r.anchor(ctx, last) != nil) {
+				failed = true
+			}
+		}
+		if !failed || pause.Wait(ctx) != nil {
+			return
+		}
+	}
+}
+
+func (r *Reader) hasUnprovedValues(height uint64) bool {
+	if _, lacks := r.Lacking().Around(height); lacks || height == 0 {
+		return false
+	}
+	e, _ := r.Endorsement(height)
+	return e == nil
+}
+
 // anchor stores the certificate of an anchor, unless it is there. It takes no turn with the readers, whom its failures must not pause.
 func (r *Reader) anchor(ctx context.Context, height uint64) error {
 	s, present := r.conf.Store, r.conf.Keys.Present

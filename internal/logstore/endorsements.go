@@ -108,7 +108,7 @@ func (r *Reader) nearest(key *coin.PublicKey, height, reach uint64) (*proof.Endo
 			return r.acrossBridge(key, height, signed, reach)
 		case r.conf.Keys.Of(signed) == key:
 			c, err = ReadCertificate(r.conf.Store, signed)
-		case signed == height || r.conf.Keys.IsAnchor(signed):
+		case signed == height || r.conf.Keys.IsAnchor(signed) || !r.conf.Store.HasBlock(signed+1):
 			c.Block, err = r.readResigned(key, signed)
 		}
 		if err != nil && !errors.Is(err, store.ErrNotFound) && !errors.Is(err, store.ErrCorrupt) {

@@ -195,6 +195,41 @@ func TestTransferFromPeersWithDifferentHeaders(t *testing.T) {
 	})
 }
 
+// Only f peers have the headers after a node's last block, so it never gets them, nor the next certificate.
+func TestBlocksBeforeAGapGetACertificate(t *testing.T) {
+	tier.Slow(t)
+	for _, newKey := range []bool{false, true} {
+		t.Run(fmt.Sprint("new key ", newKey), func(t *testing.T) {
+			inBubble(t, func(t *testing.T) {
+				c := newThirds(t, 4)
+				c.confs[0].Retain.Headers, c.confs[3].Retain.Blocks = 200, 0
+				c.begin()
+				c.makeBlocks(3, 3)
+				c.network.Set(3, cutOff)
+				time.Sleep(time.Second)
+				first := c.nodes[3].store.Certified() + 1
+				if first > c.nodes[3].Height() {
+					t.Fatal("all blocks of node 3 have a certificate")
+				}
+				for c.outrun(); c.nodes[0].store.FirstBlock() < first+20; {
+					c.makeBlocks(10, 0)
+				}
+				if c.quiet(); newKey {
+					atEach([]int{0, 1, 2}, c.kill)
+					c.renew()
+					atEach([]int{0, 1, 2}, c.start)
+					c.makeBlocks(1, 0)
+				}
+				c.kill(2)
+				c.network.Set(3, present)
+				c.start(3)
+				c.logGrows()
+				c.await("a stored certificate", func(*Node) bool { e, _ := c.nodes[3].Endorsement(first); return e != nil })
+			})
+		})
+	}
+}
+
 // The lower peer needs the votes of the returning nodes, which cannot vote ahead.
 func TestTransferFromPeersAtDifferentHeights(t *testing.T) {
 	tier.Slow(t)

@@ -239,6 +239,7 @@ func (n *Node) vote(ctx context.Context) error {
 	part("batcher", n.Mempool.Run)
 	part("catch-up", quiet(n.catchUp.Run))
 	part("state transfer", n.transfer.Watch)
+	part("blocks before gaps", quiet(n.AnchorGaps))
 	part("older headers", func(ctx context.Context) error { return n.catchUp.Backfill(ctx, n.config.Retain.Headers) })
 	part("older values", func(ctx context.Context) error { return n.catchUp.FillValues(ctx, n.config.Retain) })
 	part("accepted values", func(ctx context.Context) error { return n.Mempool.Resubmit(ctx, n.catchUp.VisitSkipped) })
