@@ -118,7 +118,7 @@ func (f *trouble) outage() {
 	}
 	f.outageIsOver = true
 	f.sleep(short)
-	for late := time.Now().Add(5 * time.Second); time.Now().Before(late) && f.awaited != nil && !slices.Contains(transfer, f.awaited.At); {
+	for late := time.Now().Add(5 * time.Second); time.Now().Before(late) && f.isImminent(); {
 		f.sleep(short) // so that the next faults of the round strike before the return
 	}
 	f.pause(0, time.Second)

@@ -144,7 +144,10 @@ func (f *trouble) crashAtEachWrite(p *process) {
 
 // lastWords lets the next frames of nodes that are about to die reach only one peer.
 func (f *trouble) lastWords(dying []*process) (mend func()) {
-	for range 1 + f.r.IntN(4) {
+	const framesOfABlock = 12
+	f.countingFrames++
+	defer func() { f.countingFrames-- }()
+	for range 1 + f.r.IntN(framesOfABlock) {
 		if f.awaitMoment(moment{At: knobs.Frame}, never, dying...); f.caught == nil {
 			break
 		}

@@ -67,6 +67,13 @@ type stage struct {
 	begun, over  int
 	awaited      *moment // by the next step
 	outageIsOver bool
+	// countingFrames is how many faults wait for the frame at which they strike.
+	countingFrames int
+}
+
+// isImminent reports whether a fault is about to strike that needs no state transfer for it.
+func (s *stage) isImminent() bool {
+	return s.countingFrames > 0 || s.awaited != nil && !slices.Contains(transfer, s.awaited.At)
 }
 
 func (f *trouble) sleep(d time.Duration) {
