@@ -129,3 +129,25 @@ func TestOneHighLimitSendsNothingToADeadNode(t *testing.T) {
 		}
 	})
 }
+
+// Only the last node claims to take long values, and it says that its quota is spent.
+func TestOneQuotaEndsNoValueThatWasHeldBack(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		log := must(server.New(server.Config{Node: apitest.New()}))
+		strict := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			if r.Method == http.MethodGet {
+				reporting(api.Status{Nodes: 4, Ready: true, MaxValue: 1}).ServeHTTP(w, r)
+				return
+			}
+			log.ServeHTTP(duplexRecorder{w.(*httptest.ResponseRecorder)}, r)
+		})
+		spent := fit(func(w http.ResponseWriter, r *http.Request) {
+			w.Header().Set("Retry-After", "3600")
+			replying(http.StatusTooManyRequests, api.Error{Error: "spent", Code: api.CodeOverBudget}).ServeHTTP(w, r)
+		})
+		a := sealer(t, nil, strict, strict, strict, spent).SubmitAll(t.Context(), [][]byte{[]byte("long"), []byte("a")})
+		if a[0].Err == nil || a[1].Err != nil {
+			t.Errorf("the long value: %v; the short one: %v", a[0].Err, a[1].Err)
+		}
+	})
+}
