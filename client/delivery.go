@@ -129,11 +129,8 @@ func (d *delivery) run(ctx context.Context) error {
 			return context.Cause(ctx)
 		case len(d.spent) > 0 && (!hope || time.Since(d.alive) >= refusalWait || errors.Is(err, errEnough)):
 			d.refuseForQuotas()
-			return nil
-		case errors.Is(err, errEnough):
-			return nil
 		}
-		if d.conclude() {
+		if errors.Is(err, errEnough) || d.conclude() {
 			return nil
 		}
 		if ended := sleepJittered(ctx, pause); ended != nil {
@@ -142,7 +139,7 @@ func (d *delivery) run(ctx context.Context) error {
 	}
 }
 
-// refuseForQuotas ends the values that are left, rather than wait for hours.
+// refuseForQuotas ends the values that are left, rather than wait for hours. Those that were held back get their turn first.
 func (d *delivery) refuseForQuotas() {
 	for node, err := range d.spent {
 		for _, p := range d.openAt(node) {
@@ -150,7 +147,7 @@ func (d *delivery) refuseForQuotas() {
 		}
 	}
 	for i := range d.parcels {
-		if p := &d.parcels[i]; !p.done {
+		if p := &d.parcels[i]; !p.done && !p.heldBack() {
 			p.refuse(d.believed(p))
 		}
 	}
@@ -179,6 +176,8 @@ func (d *delivery) dueAt(node int) (due []*parcel) {
 	}
 	return due
 }
+
+func (p *parcel) heldBack() bool { return p.count(func(r reply) bool { return r.unasked }) > 0 }
 
 func (p *parcel) refusedAt(node int) bool {
 	return p.heard != nil && p.heard[node].refusal != nil && !ahead(p.ID, p.heard[node].refusal)
@@ -340,7 +339,7 @@ func (d *delivery) conclude() bool {
 		if p.done {
 			continue
 		}
-		if p.count(func(r reply) bool { return r.unasked }) > 0 {
+		if p.heldBack() {
 			all = false
 			continue
 		}
