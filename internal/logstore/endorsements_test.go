@@ -208,6 +208,27 @@ func TestAForgedAnchorIsPassedOver(t *testing.T) {
 	h.prove(2, first, h.keys.Present)
 }
 
+// No anchor reaches across a gap, so each new key must sign the block before it.
+func TestBlocksBeforeAGapOutliveTheKey(t *testing.T) {
+	h := newHistory(t)
+	first := h.keys.Present
+	h.grow(3, bft.Hash{})
+	h.last.Epoch += 10
+	after := ledger.Block{Header: h.last}
+	h.must(h.store.Commit([]store.Block{{Height: h.last.Epoch, Record: after.Encode(), AfterGap: true}}, nil))
+	anchorGaps := func() {
+		h.answers = true
+		h.reader().AnchorGaps(t.Context())
+		h.answers = false
+	}
+	anchorGaps()
+	h.prove(2, first)
+	h.renew(1)
+	h.anchor()
+	anchorGaps()
+	h.prove(2, first, h.keys.Present)
+}
+
 // A node that has pruned its headers can still sign what an archive needs after the next change of the key.
 func TestAnchorsOutlastPruning(t *testing.T) {
 	h := newHistory(t)
