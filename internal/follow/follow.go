@@ -179,6 +179,7 @@ func (f *Follower) Run(ctx context.Context) error {
 	parts.Go(func() error { f.topics.Run(ctx); return nil })
 	parts.Go(func() error { f.Index(ctx); return nil })
 	parts.Go(func() error { f.Anchor(ctx); return nil })
+	parts.Go(func() error { f.AnchorGaps(ctx); return nil })
 	parts.Go(func() error { return f.store.Run(ctx) })
 	for peer := range f.conf.Peers {
 		parts.Go(func() error { f.watch(ctx, bft.ID(peer)); return nil })

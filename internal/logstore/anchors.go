@@ -145,7 +145,7 @@ func (r *Reader) hasUnprovedValues(height uint64) bool {
 	if _, lacks := r.Lacking().Around(height); lacks || height == 0 {
 		return false
 	}
-	e, _ := r.nearest(r.conf.Keys.Present, height, 0) // a retired key proves nothing
+	e, _ := r.nearest(r.conf.Keys.Present, height, proof.MaxHeaders) // a retired key proves nothing
 	return e == nil
 }
 
