@@ -113,6 +113,10 @@ func (t *trial) checkLatency() {
 	}
 	var took []time.Duration
 	for r, correct := rand.New(rand.NewPCG(t.Seed, 5)), t.with(plain, fragile); len(took) < 11; {
+		// A client uses a height for a second, which a real log remembers. With small limits its id would expire, and cost a retry.
+		if len(took)%len(correct) == 0 {
+			time.Sleep(time.Second)
+		}
 		began, p := time.Now(), correct[len(took)%len(correct)]
 		t.try("a receipt from "+p.name, func(ctx context.Context) error { return t.workload.sendNew(ctx, p.target, t.workload.newValue(r)) })
 		took = append(took, time.Since(began))
