@@ -10,7 +10,9 @@ import (
 	"time"
 
 	"abad/api"
+	"abad/internal/beacons"
 	"abad/internal/pace"
+	"abad/proof"
 )
 
 // A tally has these, if the nodes prune.
@@ -22,16 +24,29 @@ const (
 
 func (t *trial) archivedFile() string { return filepath.Join(t.dir, "archived") }
 
-// watchArchive tells the nodes how far they may prune, until ctx ends. However slow the archive is, it then has the whole log.
+// watchArchive tells the nodes how far they may prune, until ctx ends. However slow the archive is, it then has the whole log
+// with all beacons.
 func (t *trial) watchArchive(ctx context.Context) {
-	for pace.Sleep(ctx, 3*short) == nil {
+	for beacon := uint64(0); pace.Sleep(ctx, 3*short) == nil; {
+		beacon = t.lastArchivedBeacon(ctx, beacon)
 		if s, err := t.archive.client.Status(ctx); err == nil {
 			file := t.archivedFile()
-			if err := errors.Join(os.WriteFile(file+".new", fmt.Append(nil, s.Height), 0o600), os.Rename(file+".new", file)); err != nil {
+			if err := errors.Join(os.WriteFile(file+".new", fmt.Append(nil, s.Height, beacon), 0o600), os.Rename(file+".new", file)); err != nil {
 				t.t.Error(err)
 			}
 		}
 	}
+}
+
+// lastArchivedBeacon returns up to which block the archive has all beacons, given that it has them up to last.
+func (t *trial) lastArchivedBeacon(ctx context.Context, last uint64) uint64 {
+	list, _ := t.archive.client.Beacons(ctx, last+1, last+beacons.MaxGroup, 0)
+	for _, b := range list.Beacons {
+		if proof.HeightOf(b.Round) == last+1 {
+			last++
+		}
+	}
+	return last
 }
 
 // briefly limits a request during a round, in which its process may be frozen and other faults wait for their turn.

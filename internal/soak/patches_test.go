@@ -22,7 +22,8 @@ var knobPatches = []mutants.Patch{
 			return knobs.Answer(ctx, kind, store.ErrNotFound, honest)
 		}
 	`},
-	{File: "internal/logstore/pruner.go", Old: "p.conf.Unneeded()", New: "min(p.conf.Unneeded(), knobs.Archived())"},
+	{File: "internal/logstore/pruner.go", Old: "p.conf.Unneeded()", New: "min(p.conf.Unneeded(), knobs.Archived().Values)"},
+	{File: "internal/logstore/pruner.go", Old: "min(certified-headers, ", New: "min(certified-headers, knobs.Archived().Beacons, "},
 	{File: "internal/node/mempool/retries.go", Old: "if len(vs[0].Payload) == 0 {", New: "if len(vs[0].Payload) == 0 || knobs.Read().Repeats {"},
 	{File: "internal/node/mempool/batcher.go", Old: "case b.expiry.Load().has(v.ID.Birth()):", New: "case b.expiry.Load().has(v.ID.Birth()) && !knobs.Read().Repeats:"},
 	{File: "internal/node/rollback/guard.go", Old: "if w.peers.Quorum.All() == 1", New: "if knobs.Read().Byzantine || w.peers.Quorum.All() == 1"},

@@ -4,8 +4,8 @@
 package knobs
 
 import (
+	"fmt"
 	"os"
-	"strconv"
 	"time"
 
 	"abad/ledger"
@@ -20,18 +20,21 @@ type Knobs struct {
 	// Repeats makes it propose values that the log has or has forgotten.
 	Repeats bool
 	Lies    Lies
-	// Archived names a file with the last block that the archive has.
+	// Archived names a file with the two numbers of an [Archive].
 	Archived string
 }
 
 // Read returns the knobs as they are now.
 func Read() Knobs { return Here().Knobs() }
 
-// Archived returns the last block that the daemon may prune, or 0 while that is not known.
-func Archived() uint64 {
+// Archive says up to which blocks the archive has the values, and the beacons.
+type Archive struct{ Values, Beacons uint64 }
+
+// Archived returns how far the daemon may prune values and headers, or zeros while that is not known.
+func Archived() (a Archive) {
 	data, _ := os.ReadFile(Read().Archived)
-	height, _ := strconv.ParseUint(string(data), 10, 64)
-	return height
+	_, _ = fmt.Sscan(string(data), &a.Values, &a.Beacons)
+	return a
 }
 
 // Now is the daemon's clock.
