@@ -133,12 +133,14 @@ func (f *trouble) crash() {
 	}
 }
 
-// crashAtEachWrite kills a process one write later after each start, until it has done what it was at.
+// crashAtEachWrite kills a process once at each place in the code that writes, until it has done what it was at. To count
+// writes would skip the last ones, because each start has less left to do.
 func (f *trouble) crashAtEachWrite(p *process) {
+	next := moment{At: f.moment.At, Writes: 1, passed: callSites{}}
 	for writes := 1; f.caught != nil && writes <= f.moment.mostWrites(); writes++ {
 		f.note("kill %s", p.name)
 		f.hold(down, p)()
-		f.awaitMoment(moment{At: f.moment.At, Writes: writes}, never, p)
+		f.awaitMoment(next, never, p)
 	}
 }
 

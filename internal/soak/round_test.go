@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"iter"
 	"math/rand/v2"
+	"runtime"
 	"slices"
 	"time"
 
@@ -15,6 +16,20 @@ type moment struct {
 	After  time.Duration `json:",omitempty"`
 	At     knobs.Event   `json:",omitempty"`
 	Writes int           `json:",omitempty"`
+
+	passed callSites // if set, only writes from other places count
+}
+
+// callSites is a set of places in the code, by their call stacks.
+type callSites map[[24]uintptr]bool
+
+// addCaller reports whether the caller's place is new.
+func (s callSites) addCaller() bool {
+	var stack [24]uintptr
+	runtime.Callers(0, stack[:])
+	had := s[stack]
+	s[stack] = true
+	return !had
 }
 
 // outageEnds is an event of the trial: the others have pruned past a node that is about to return.
@@ -44,6 +59,8 @@ func (m moment) String() string {
 	switch {
 	case m.At == "":
 		return fmt.Sprint("after ", m.After)
+	case m.passed != nil:
+		return fmt.Sprint("at another write after ", m.At)
 	case m.Writes == 0:
 		return fmt.Sprint("at ", m.At)
 	}

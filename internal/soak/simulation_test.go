@@ -183,7 +183,7 @@ func (t *simulatedTrap) count(h simulatedHost, e knobs.Event) {
 		return
 	case t.first == nil && e == t.moment.At && slices.Contains(t.among, h.p):
 		t.first = h.Machine
-	case t.first == h.Machine && e == knobs.Write:
+	case t.first == h.Machine && e == knobs.Write && (t.moment.passed == nil || t.moment.passed.addCaller()):
 		t.writes++
 	}
 	if t.sprung() {
