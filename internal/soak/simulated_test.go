@@ -34,7 +34,7 @@ func TestSimulation(t *testing.T) {
 		first := failed[0]
 		if !repeats {
 			t.Logf("seed %d has failed; shortening its %d faults", first.plan.Seed, first.plan.steps())
-			first = shorten(first, func(p plan) result { return s.run(t.Context(), p) }, time.Now().Add(2*time.Minute))
+			first = shorten(first, func(p plan) result { return s.run(t.Context(), p) }, time.Now().Add(3*time.Minute))
 		}
 		t.Fatalf("%v\n%s\n%s", first.plan, first.report, howToRepeat(first.dir, t.Name()))
 	}

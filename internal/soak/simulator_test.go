@@ -8,6 +8,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
@@ -138,27 +139,25 @@ func simulate(t *testing.T, dir string) {
 
 var brokenPromise = regexp.MustCompile(violation + `[^:]*`)
 
-// shorten drops faults from a plan for as long as it breaks the same promise, and there is time. Goroutines run in any order, so a
-// shorter plan gets several tries.
+// shorten drops faults from a plan for as long as it breaks one of the same promises, and there is time. The last ones go first,
+// because they change nothing before them. Goroutines run in any order, so a shorter plan gets several tries.
 func shorten(failed result, run func(plan) result, end time.Time) result {
 	const tries = 2
-	failsAlike := func(p plan) bool {
-		for try := 0; try < tries && time.Now().Before(end); try++ {
+	broken := brokenPromise.FindAllString(failed.report, -1)
+	try := func(p plan) {
+		for i := 0; i < tries && time.Now().Before(end); i++ {
 			r := run(p)
-			if r.report != "" && brokenPromise.FindString(r.report) == brokenPromise.FindString(failed.report) {
+			if r.report != "" && (broken == nil || slices.Contains(broken, brokenPromise.FindString(r.report))) {
 				dropTrialDir(failed.dir)
 				failed = r
-				return true
+				return
 			}
 			dropTrialDir(r.dir)
 		}
-		return false
 	}
 	for size := max(1, failed.plan.steps()/2); size > 0; size /= 2 {
-		for first := 0; first < failed.plan.steps(); {
-			if !failsAlike(failed.plan.without(first, first+size)) {
-				first += size
-			}
+		for last := failed.plan.steps(); last > 0; last -= size {
+			try(failed.plan.without(last-size, last))
 		}
 	}
 	return failed
