@@ -108,7 +108,7 @@ func (n *Node) wireParts(d *driver) (err error) {
 	n.catchUp = catchup.New(catchup.Config{
 		Peers: n.peers, Head: n.head, Store: n.store, Reader: n.Reader, Signer: n.Signer, Batches: n.Mempool, Rules: n.rules, Keys: n.keys, Log: c.Log,
 		Tell: d.tell, FirstRemembered: n.firstRemembered, Filled: n.Beacons.BlocksStored, FilledValues: n.filledValues,
-		Hopeless: func(err error) bool { return n.repairer.Hopeless(err) },
+		Hopeless: func(err error) bool { return n.repairer.Hopeless(err) }, TopicsBehind: n.topics.Behind,
 	})
 	if n.repairer, err = n.catchUp.NewRepairer(n.usesPending, func() error { return n.unsealer.Rewind() }, n.scrubbed, c.Scrub); err != nil {
 		return err

@@ -13,6 +13,7 @@ import (
 	"abad/internal/pace"
 	"abad/ledger"
 	"abad/proof"
+	"abad/store"
 )
 
 // One signature covers all topics. Each copy gets a new head soon after its topics have changed, and stores it. So it can prove
@@ -70,6 +71,24 @@ func (s *Service) signedHeight() uint64 {
 		return head.Header.Epoch
 	}
 	return 0
+}
+
+// signedUpTo returns the last block up to a height that the stored head covers, and asks for a newer head if that is less. A node
+// prunes no further. It may be the only correct one with topics, and then its peers need its head and all blocks after it.
+func (s *Service) signedUpTo(height uint64) uint64 {
+	if room, _ := s.conf.Store.Room(); s.conf.Certify == nil || len(s.conf.Peers) == 0 || room < store.RoomAmple {
+		return height
+	}
+	s.saving.Lock()
+	defer s.saving.Unlock()
+	head := s.lastHead()
+	if head != nil && s.savedHead < min(height, head.Header.Epoch) && s.conf.Store.SetMeta(headMeta, codec.Marshal(head)) == nil {
+		s.savedHead = head.Header.Epoch
+	}
+	if s.savedHead < height {
+		pace.Wake(s.wanted)
+	}
+	return min(height, max(s.savedHead, s.lastWithout()))
 }
 
 // checkHeader checks that the header of a signed head is in the log. Where headers are pruned the era tells, because a forced
@@ -250,6 +269,8 @@ var errOtherBlock = errors.New("its head is of a block that a forced restart has
 func (s *Service) setHead(signed proof.TopicHead) error {
 	head := keptHead{signed, s.present}
 	head.Links = s.conf.Links
+	s.saving.Lock()
+	defer s.saving.Unlock()
 	s.mu.Lock()
 	better := s.head != nil && s.head.Header.Epoch > head.Header.Epoch || s.shown == nil || head.Header.Epoch < s.shown.state.oldest.Load()
 	same := s.head != nil && s.head.Root == head.Root && s.isByPresentKey()

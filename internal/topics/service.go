@@ -116,8 +116,9 @@ type Service struct {
 	known      uint64    // the journal has at least so many records
 	offered    uint64    // a peer has offered the records up to this block, and there was no room
 
-	saving sync.Mutex
-	saved  checkpoint
+	saving    sync.Mutex
+	saved     checkpoint
+	savedHead uint64 // the stored head is of this block or a later one
 }
 
 // New reads nothing yet, see [Service.Run].
@@ -283,16 +284,26 @@ func (s *Service) Prunable(height uint64) uint64 {
 	}
 	if lost {
 		// The last peer with records cannot get a new head signed, so its records are of use only with the blocks after them.
-		if room, _ := s.conf.Store.Room(); saved.Records > 0 && !nowhere && room >= store.RoomAmple {
+		if room, _ := s.conf.Store.Room(); (saved.Records > 0 || s.conf.Certify != nil) && !nowhere && room >= store.RoomAmple {
 			return min(height, durable.Height, saved.Height)
 		}
 		return height
 	}
-	height = min(height, durable.Height)
+	height = s.signedUpTo(min(height, durable.Height))
 	if saved.Height < height && s.saveCheckpoint(1) != nil {
 		return saved.Height
 	}
 	return height
+}
+
+// Behind reports whether the topics have yet to get past the blocks that the log here lacks. stalled says that no peer supplies
+// their records, so only the values of those blocks can help.
+func (s *Service) Behind() (behind, stalled bool) {
+	lacking := s.conf.Reader.Lacking().Last()
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	behind = s.Enabled() == nil && lacking > s.lastWithout() && (s.shown == nil || s.shown.height < lacking)
+	return behind, behind && errors.Is(s.trouble, errNoSource) && !s.fetching && !s.nowhere
 }
 
 // Scrubbed hears of each block that the store's scrub has checked. When that is done, the index is read for damage too.

@@ -74,6 +74,8 @@ type Config struct {
 	FirstRemembered func() uint64
 	// Hopeless is [repair.Repairer.Hopeless].
 	Hopeless func(error) bool
+	// TopicsBehind is Behind of package topics.
+	TopicsBehind func() (behind, stalled bool)
 	// Filled hears of blocks that were stored below the last one.
 	Filled func(first, last uint64)
 	// FilledValues is [logstore.Filled], and tells those who read values.

@@ -62,14 +62,20 @@ func (c *Syncer) dropLeftovers() error {
 	return nil
 }
 
-// FillValues gets the values that state transfers have skipped, as far as the node would keep them. It returns when it has them
-// or ctx ends. It asks again and again for those that no peer supplies, because a silent one may have them.
+// FillValues gets the values that state transfers have skipped, as far as the node would keep them or its topics need them. It
+// returns when it has them or ctx ends. It asks again and again for those that no peer supplies, because a silent one may
+// have them.
 func (c *Syncer) FillValues(ctx context.Context, retain logstore.Retention) error {
 	soon, cancel := context.WithTimeout(ctx, linksDue)
 	_ = c.head.Wait(soon, func() bool { return c.positions.InTouch() == c.peers.Quorum.All()-1 })
 	cancel()
 	for pauses := (pace.Backoff{Min: firstBackfillPause, Max: longestBackfillPause}); ctx.Err() == nil; _ = pauses.Wait(ctx) {
-		left, err := c.fillRound(ctx, retain)
+		wanted := retain
+		behind, stalled := c.conf.TopicsBehind()
+		if stalled && !c.Filling() { // readiness does not wait for these
+			wanted = logstore.Retention{}
+		}
+		left, err := c.fillRound(ctx, wanted)
 		switch {
 		case ctx.Err() != nil:
 		case errors.Is(err, ErrFork):
@@ -81,7 +87,7 @@ func (c *Syncer) FillValues(ctx context.Context, retain logstore.Retention) erro
 		case err != nil:
 			return err
 		default:
-			if err := c.endRound(left); err != nil || len(left) == 0 {
+			if err := c.endRound(left); err != nil || len(left) == 0 && !behind {
 				return err
 			}
 		}
