@@ -42,7 +42,8 @@ func oldCluster(t *testing.T, pruning ...int) *cluster {
 	return c
 }
 
-// age gives the log a vote, an agreement and an open proposal, and then so many blocks. It returns when node 0 has pruned those three.
+// age gives the log a vote, an agreement and an open proposal, and then so many blocks. It returns when node 0, and those that run
+// with its retention, have pruned those three.
 func (c *cluster) age(blocks int) {
 	c.t.Helper()
 	c.vote("x", true, 0, 1, 2)
@@ -52,7 +53,11 @@ func (c *cluster) age(blocks int) {
 	c.agreed("y", "here", 3, 0, 1, 2)
 	last := c.nodes[0].Height()
 	c.submitEach(0, 1000, 1000+blocks)
-	eventually(c.t, "pruning", func() bool { return c.nodes[0].First() > last })
+	for i, n := range c.nodes {
+		if i == 0 || n != nil && !n.head.IsClosed() && n.Height() > last+retained && c.confs[i].Retain == c.confs[0].Retain {
+			eventually(c.t, "pruning", func() bool { return n.First() > last })
+		}
+	}
 	c.quiet()
 }
 

@@ -277,10 +277,12 @@ func (s *Service) setHead(signed proof.TopicHead) error {
 	if s.mu.Unlock(); better {
 		return nil
 	}
-	if !same {
+	due := head.Header.Epoch/checkpointStep > s.savedHead/checkpointStep && logstore.HasRoom(s.conf.Store)
+	if !same || due {
 		if err := s.conf.Store.SetMeta(headMeta, codec.Marshal(head)); err != nil {
 			return err
 		}
+		s.savedHead = head.Header.Epoch
 	}
 	s.update(func() { s.head = &head })
 	return nil
