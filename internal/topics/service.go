@@ -280,12 +280,12 @@ func (s *Service) Prunable(height uint64) uint64 {
 		return min(height, max(saved.Height, offered))
 	}
 	if lost && corrupt { // unless a peer has offered the records, a repair may be the only way to them
-		return min(height, max(min(durable.Height, saved.Height), offered))
+		return min(height, max(s.signedUpTo(min(height, durable.Height, saved.Height)), offered))
 	}
 	if lost {
 		// The last peer with records cannot get a new head signed, so its records are of use only with the blocks after them.
 		if room, _ := s.conf.Store.Room(); (saved.Records > 0 || s.conf.Certify != nil) && !nowhere && room >= store.RoomAmple {
-			return min(height, durable.Height, saved.Height)
+			return s.signedUpTo(min(height, durable.Height, saved.Height))
 		}
 		return height
 	}
