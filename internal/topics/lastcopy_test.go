@@ -23,3 +23,27 @@ func TestAGapDoesNotFreeTheBlocksAfterTheHead(t *testing.T) {
 		}
 	})
 }
+
+// The peer answers once. An older head is of no use to others, because this node lacks the blocks after it.
+func TestFetchedRecordsKeepTheirHead(t *testing.T) {
+	for name, entries := range map[string]int{"the same root": 0, "a new root": 5} {
+		inBubble(t, name, func(t *testing.T) {
+			r, peer := newRig(t), newRig(t)
+			h := prunedHistory(1, r, peer)
+			peer.start()
+			must(t, logstore.SkipValues(r.config.Store, 6, 6))
+			h.write(h.dice, entries, r, peer)
+			answer, err := peer.Answer(t.Context(), Request{Height: 6, From: r.saved.Records + 1}, nil)
+			must(t, err)
+			r.silent.Store(true)
+			r.getsOnce(answer)
+			r.start()
+			rest()
+			r.stop()
+			r.start()
+			if status, _ := r.Status(); status.Height != 6 || status.Signed != 6 {
+				t.Fatalf("%+v, want the topics and the head of block 6", status)
+			}
+		})
+	}
+}
