@@ -264,7 +264,7 @@ func (s *Service) renewHead(ctx context.Context) error {
 
 var errOtherBlock = errors.New("its head is of a block that a forced restart has dropped")
 
-// setHead keeps a head by the present key, unless there is a better one. Only keepHead calls it. A later head is better
+// setHead keeps a head by the present key, unless there is a better one. A later head is better
 // even without its map, since a rebuild is checked against it.
 func (s *Service) setHead(signed proof.TopicHead) error {
 	head := keptHead{signed, s.present}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"abad/internal/codec"
+	"abad/internal/logstore"
 	"abad/internal/topictree"
 	"abad/proof"
 	"abad/store"
@@ -174,12 +175,32 @@ func (a *applier) fetchRecords(ctx context.Context) (trouble, err error) {
 				return nil, errWrongRoot
 			}
 			st.Height, st.Unchecked = head.Header.Epoch, 0
-			return nil, nil
+			return nil, a.keepFetched(head)
 		}
 		if err := a.upkeep(); err != nil {
 			return nil, err
 		}
 	}
+}
+
+// keepFetched stores the head that has come with the records. No other may ever be signed, and the log here lacks the blocks
+// after an older one.
+func (a *applier) keepFetched(head proof.TopicHead) error {
+	if head.Header.Epoch <= a.signedHeight() || !logstore.HasRoom(a.conf.Store) {
+		return nil
+	}
+	if a.st.size > 0 { // a log without entries needs no database
+		if err := a.save(); err != nil {
+			return err
+		}
+	}
+	a.show()
+	if err := a.saveCheckpoint(1); err != nil {
+		return err
+	}
+	err := a.setHead(head)
+	a.signedUpTo(head.Header.Epoch) // stores it even if the root is the same
+	return err
 }
 
 // noteAnswers records what came of asking the peers once: how many had nothing of use, and how many of these lack the records too.
