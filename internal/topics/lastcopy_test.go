@@ -2,6 +2,7 @@ package topics
 
 import (
 	"testing"
+	"time"
 
 	"abad/internal/logstore"
 	"abad/internal/testnet"
@@ -46,4 +47,26 @@ func TestFetchedRecordsKeepTheirHead(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestTheLastHeadOutlastsManyRecords(t *testing.T) {
+	testnet.Bubble(t, func(t *testing.T) {
+		r := newRig(t)
+		h := prunedHistory(1, r)
+		r.silent.Store(true)
+		r.asks(nil).Store(true)
+		r.start()
+		h.add(r)
+		h.add(r)
+		r.stop()
+		st, err := openState(r.path(indexDir))
+		must(t, err)
+		defer st.close()
+		a := &applier{Service: r.Service, st: st, flushed: time.Now()}
+		a.show()
+		st.last.Records += keptRecords // signing so many would take seconds
+		if must(t, a.upkeep()); !r.provable(0) {
+			t.Fatal("the map of the only head is gone")
+		}
+	})
 }
