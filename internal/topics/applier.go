@@ -22,7 +22,8 @@ const (
 	flushPause = time.Second
 	// A version has at most groupEntries, and about groupBytes of them are in memory.
 	groupEntries, groupBytes = 1024, 4 << 20
-	// keptRecords is for how many newer records the map of a head stays readable, if no newer head can be had.
+	// keptRecords is for how many newer records the map of a head stays readable, if no newer head can be had. A member
+	// keeps it while there is room, because its peers may have no other way to the topics.
 	keptRecords = 1 << 16
 	// repairPatience is how long a corrupt block has for its repair, before its records are taken from elsewhere.
 	repairPatience = 10 * time.Second
@@ -221,10 +222,10 @@ func (a *applier) applyAll(entries []*topic.Signed, indexes []uint64, height, ti
 func (a *applier) upkeep() error {
 	st := a.st
 	a.mu.Lock()
-	head, hidden := a.head, a.shown == nil
+	head, hidden, provable := a.head, a.shown == nil, a.provable(0)
 	a.mu.Unlock()
 	unneeded := func(v version) bool {
-		past := head != nil && v.Block <= head.Header.Epoch || v.Records+keptRecords <= st.last.Records
+		past := head != nil && v.Block <= head.Header.Epoch || v.Records+keptRecords <= st.last.Records && !(provable && a.keepsForPeers())
 		if hidden {
 			return past || v.Block <= st.Since
 		}

@@ -73,10 +73,16 @@ func (s *Service) signedHeight() uint64 {
 	return 0
 }
 
+// keepsForPeers reports whether this is a member with peers, and has room for what only they need.
+func (s *Service) keepsForPeers() bool {
+	room, _ := s.conf.Store.Room()
+	return s.conf.Certify != nil && len(s.conf.Peers) > 0 && room >= store.RoomAmple
+}
+
 // signedUpTo returns the last block up to a height that the stored head covers, and asks for a newer head if that is less. A node
 // prunes no further. It may be the only correct one with topics, and then its peers need its head and all blocks after it.
 func (s *Service) signedUpTo(height uint64) uint64 {
-	if room, _ := s.conf.Store.Room(); s.conf.Certify == nil || len(s.conf.Peers) == 0 || room < store.RoomAmple {
+	if !s.keepsForPeers() {
 		return height
 	}
 	s.saving.Lock()
