@@ -112,6 +112,10 @@ func (a *applier) run(ctx context.Context) error {
 			return err
 		}
 		a.show()
+		// Also without entries or a retention, so that a node can prune when it is started alone.
+		if a.conf.Certify != nil && a.st.Height > a.lastWithout() && a.st.Height%checkpointStep == 0 {
+			pace.Wake(a.wanted)
+		}
 		if err := a.upkeep(); err != nil {
 			return err
 		}

@@ -27,6 +27,8 @@ const (
 	linksDue = 2 * time.Second
 	// rarePatience is how long the node waits for values that at most f peers have. Faulty ones could supply them as slowly as they like.
 	rarePatience = time.Minute
+	// topicsPause is the longest pause between two rounds while the topics may need values.
+	topicsPause = 10 * time.Second
 )
 
 // ExpectValues records that a state transfer has ended, see [Syncer.Filling].
@@ -72,6 +74,9 @@ func (c *Syncer) FillValues(ctx context.Context, retain logstore.Retention) erro
 	for pauses := (pace.Backoff{Min: firstBackfillPause, Max: longestBackfillPause}); ctx.Err() == nil; _ = pauses.Wait(ctx) {
 		wanted := retain
 		behind, stalled := c.conf.TopicsBehind()
+		if pauses.Max = longestBackfillPause; behind {
+			pauses.Max = topicsPause
+		}
 		if stalled && !c.Filling() { // readiness does not wait for these
 			wanted = logstore.Retention{}
 		}
