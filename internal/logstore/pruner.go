@@ -291,7 +291,7 @@ func (p *Pruner) warnHeldBack() {
 		p.warnAt = now.Add(heldBackFor)
 	case now.After(p.warnAt):
 		p.warnAt = now.Add(heldBackPause)
-		p.conf.Log.Warn("the store exceeds retain_bytes, because a lagging node, sealed values or tiles still need old values", "bytes", p.bytes, "block", p.pruned+1)
+		p.conf.Log.Warn("the store exceeds retain_bytes, because a lagging node, sealed values, topics or tiles still need old values", "bytes", p.bytes, "block", p.pruned+1)
 	}
 }
 
