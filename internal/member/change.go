@@ -203,6 +203,9 @@ func (n *Node) makeNext(ctx context.Context, c home.Change, resumed bool) error 
 	if err := n.awaitCopies(ctx, c, resumed); err != nil {
 		return err
 	}
+	if err := n.awaitTopics(ctx, c); err != nil {
+		return err
+	}
 	// The era cannot end without its beacons, and takes no more values then. So old blocks get theirs first.
 	height := n.Node.Height()
 	if !n.Node.Beacons.Has(height - min(height, beacons.MaxGroup)) {
@@ -302,6 +305,25 @@ func (n *Node) awaitCopies(ctx context.Context, c home.Change, resumed bool) err
 	})
 	defer long.Stop()
 	return n.Node.PrepareToLose(ctx, leaving)
+}
+
+var errNoTopics = errors.New("this node is still recovering its topics")
+
+// awaitTopics waits while this node can expect its topics from a peer. In the next era that peer may be gone, or have only a head by
+// a retired key. With the topics at the n-f members that deal, f+1 correct ones can sign a new head.
+func (n *Node) awaitTopics(ctx context.Context, c home.Change) error {
+	waiting := &wanted{change: c.ID(), err: errNoTopics}
+	defer n.wants.CompareAndSwap(waiting, nil)
+	for waited := time.Duration(0); n.Node.RecoversTopics(); waited += changePause {
+		if waited == changePatience {
+			n.log.Info("the membership change waits until this node has recovered its topics")
+			n.wants.Store(waiting)
+		}
+		if err := pace.Sleep(ctx, changePause); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // awaitWanted waits until n-f members want a change that keeps the key. To deal is to entrust this node's share of the

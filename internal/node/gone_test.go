@@ -230,45 +230,6 @@ func TestBlocksBeforeAGapGetACertificate(t *testing.T) {
 	}
 }
 
-// Only node 0 and the faulty nodes have the topics, and those sign no head. So the others need the last head of node 0, and more
-// blocks after it than they retain.
-func TestOneCorrectCopyOfTheTopicsIsEnough(t *testing.T) {
-	tier.Slow(t)
-	for entries := range 2 {
-		t.Run(fmt.Sprint(entries, " entries"), func(t *testing.T) {
-			withFourAndSeven(t, func(t *testing.T, c thirds) {
-				var noSnapshots atomic.Bool
-				atEach(c.gone, func(i int) {
-					c.confs[i].hooks.answer = func(_ context.Context, kind byte, honest func() ([]byte, error)) ([]byte, error) {
-						if kind == wire.AskTopics || kind == wire.AskTopicsShare || kind == wire.AskSnapshot && noSnapshots.Load() {
-							return nil, peers.ErrNotYet
-						}
-						return honest()
-					}
-				})
-				if c.begin(); entries > 0 {
-					c.appendEntry(0, c.entry(0, "audit", "before"))
-				}
-				c.outrun()
-				atEach(c.steady[1:], c.kill)
-				noSnapshots.Store(true)
-				atEach(c.away, c.start)
-				c.makeBlocks(2*retained, 0)
-				noSnapshots.Store(false)
-				atEach(c.away, func(i int) { c.transferred(i) })
-				c.makeBlocks(2*retained, 0)
-				end := c.nodes[0].Height()
-				hasTopics := func(n *Node) bool { s, _ := n.topics.Status(); return s.Height >= end && s.Entries == uint64(entries) }
-				thirds{cluster: c.cluster, away: c.away}.await("the topics after the transfer", hasTopics)
-				atEach(c.gone, c.kill)
-				atEach(c.steady[1:], c.start)
-				c.await("the topics", hasTopics)
-				c.await("pruning", func(n *Node) bool { return n.First() > end-2*retained })
-			})
-		})
-	}
-}
-
 // The lower peer needs the votes of the returning nodes, which cannot vote ahead.
 func TestTransferFromPeersAtDifferentHeights(t *testing.T) {
 	tier.Slow(t)

@@ -25,6 +25,11 @@ func (n *Node) AppendEntries(ctx context.Context, entries []*topic.Signed) ([]ap
 	return n.topics.Append(ctx, entries, 0, topics.Log{NewID: n.Mempool.NewID, Enqueue: enqueue})
 }
 
+// RecoversTopics reports whether this node lacks its topics, and its peers may yet supply them.
+func (n *Node) RecoversTopics() bool {
+	return n.topics.Enabled() == nil && (n.topics.AwaitsRecords() || n.catchUp.FillingTopics())
+}
+
 // wireTopics ties the topics to this node's links and its share of the key.
 func (n *Node) wireTopics() {
 	c := n.config

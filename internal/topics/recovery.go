@@ -218,9 +218,9 @@ func (a *applier) noteAnswers(helped bool, useless, lacking int) {
 	})
 }
 
-// awaitsRecords reports whether the topics have not got past the pruned blocks, and the peers that answer may yet help. That
+// AwaitsRecords reports whether the topics have not got past the pruned blocks, and the peers that answer may yet help. That
 // holds from the start and between attempts, or operators could replace one node after another until none has the topics.
-func (s *Service) awaitsRecords() bool {
+func (s *Service) AwaitsRecords() bool {
 	pruned := s.conf.Reader.Lacking().Last()
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -272,7 +272,7 @@ func (s *Service) Export(height uint64, put func(store.Meta) error) error {
 	if s.Enabled() != nil {
 		return nil
 	}
-	awaited := s.awaitsRecords()
+	awaited := s.AwaitsRecords()
 	err := s.read(context.Background(), min(height, s.conf.Reader.First()-1), func(v view) error {
 		end, err := search(v.Records, func(i uint64) (bool, error) {
 			r, err := v.state.record(topictree.Journal, i)

@@ -339,7 +339,7 @@ func (s *Service) Status() (status *api.TopicStatus, checks []api.ReadyCheck) {
 	if s.Enabled() != nil {
 		return nil, nil
 	}
-	awaited := s.awaitsRecords()
+	awaited := s.AwaitsRecords()
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	status = new(api.TopicStatus)

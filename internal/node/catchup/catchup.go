@@ -100,6 +100,7 @@ type Syncer struct {
 	skips     logstore.SkipCheck
 	filling   atomic.Bool               // the store has [fillingMeta]
 	rareSince atomic.Pointer[time.Time] // see [rarePatience]
+	exhausted atomic.Bool               // the peers have been asked for all values that the topics need
 
 	mu      sync.Mutex
 	lacking bft.IDSet // peers that lack the next blocks or their values

@@ -52,6 +52,12 @@ func (c *Syncer) Filling() bool {
 	return c.filling.Load() && (rare == nil || time.Since(*rare) < rarePatience)
 }
 
+// FillingTopics reports whether the topics need values for which the peers have yet to be asked.
+func (c *Syncer) FillingTopics() bool {
+	_, stalled := c.conf.TopicsBehind()
+	return stalled && !c.exhausted.Load()
+}
+
 // dropLeftovers deletes the batches that were fetched for blocks which have not got them all.
 func (c *Syncer) dropLeftovers() error {
 	for b := range c.store.Pending() {
@@ -68,6 +74,7 @@ func (c *Syncer) dropLeftovers() error {
 // returns when it has them or ctx ends. It asks again and again for those that no peer supplies, because a silent one may
 // have them.
 func (c *Syncer) FillValues(ctx context.Context, retain logstore.Retention) error {
+	defer c.exhausted.Store(true)
 	soon, cancel := context.WithTimeout(ctx, linksDue)
 	_ = c.head.Wait(soon, func() bool { return c.positions.InTouch() == c.peers.Quorum.All()-1 })
 	cancel()
@@ -77,7 +84,8 @@ func (c *Syncer) FillValues(ctx context.Context, retain logstore.Retention) erro
 		if pauses.Max = longestBackfillPause; behind {
 			pauses.Max = topicsPause
 		}
-		if stalled && !c.Filling() { // readiness does not wait for these
+		forTopics := stalled && !c.Filling() // readiness does not wait for these
+		if forTopics {
 			wanted = logstore.Retention{}
 		}
 		left, err := c.fillRound(ctx, wanted)
@@ -92,6 +100,7 @@ func (c *Syncer) FillValues(ctx context.Context, retain logstore.Retention) erro
 		case err != nil:
 			return err
 		default:
+			c.exhausted.Store(forTopics)
 			if err := c.endRound(left); err != nil || len(left) == 0 && !behind {
 				return err
 			}
