@@ -1,0 +1,52 @@
+package member
+
+import (
+	"context"
+	"errors"
+	"io"
+	"testing"
+	"time"
+
+	"abad/internal/home"
+	"abad/internal/logstore"
+	"abad/internal/server"
+	"abad/store"
+)
+
+// withoutTopics returns a node that lacks a block, and has not yet asked its peers for the topics.
+func withoutTopics(t *testing.T) *Node {
+	h := load(t, newHomes(t, 4)[0])
+	open := func() *Node {
+		n := newNode(h, Options{NoAPI: true, Output: io.Discard})
+		if err := n.open(server.Config{}); err != nil {
+			t.Fatal(err)
+		}
+		return n
+	}
+	ended, cancel := context.WithCancel(t.Context())
+	cancel()
+	_ = open().Node.Run(ended) // it makes the store, and closes it
+	s, err := store.Open(h.Data(), store.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := errors.Join(logstore.SkipValues(s, 1, 1), s.Close()); err != nil {
+		t.Fatal(err)
+	}
+	n := open()
+	t.Cleanup(func() { _ = n.Node.Run(ended) })
+	return n
+}
+
+func TestANodeDoesNotDealWhileItRecoversItsTopics(t *testing.T) {
+	n := withoutTopics(t)
+	change := home.Change{After: n.Home.Roster.Hash(), Members: n.Home.Roster.Cards()}
+	ctx, cancel := context.WithTimeout(t.Context(), 50*time.Millisecond)
+	defer cancel()
+	if err := n.makeNext(ctx, change, false); !errors.Is(err, context.DeadlineExceeded) {
+		t.Errorf("the change does not wait: %v", err)
+	}
+	if n.hasDealt(change) {
+		t.Error("the node has dealt without its topics")
+	}
+}
