@@ -5,6 +5,7 @@ import (
 	"errors"
 	"io"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"abad/internal/home"
@@ -48,5 +49,23 @@ func TestANodeDoesNotDealWhileItRecoversItsTopics(t *testing.T) {
 	}
 	if n.hasDealt(change) {
 		t.Error("the node has dealt without its topics")
+	}
+}
+
+// With f nodes dead, their removal needs every other node, whatever keeps it from its topics.
+func TestTheWaitForTopicsEnds(t *testing.T) {
+	n := withoutTopics(t)
+	for resumed, want := range map[bool]time.Duration{false: topicsPatience, true: 0} {
+		synctest.Test(t, func(t *testing.T) {
+			ctx, cancel := context.WithTimeout(t.Context(), time.Hour)
+			defer cancel()
+			began := time.Now()
+			if err := n.awaitTopics(ctx, home.Change{}, resumed); err != nil || time.Since(began) != want {
+				t.Errorf("resumed %v: %v after %v, want to go on after %v", resumed, err, time.Since(began), want)
+			}
+			if w := n.wants.Load(); w != nil {
+				t.Errorf("the node still reports: %v", w.err)
+			}
+		})
 	}
 }
