@@ -157,8 +157,8 @@ func (c *Client) beaconOf(ctx context.Context, round uint64) (api.Beacon, error)
 var beaconsBounds = bounds{128 << 10, 2048}
 
 // Beacons returns the beacons that a node has stored for the blocks from one height to another, at most 256. It does
-// not verify them. The node waits up to wait for the last one. Nodes of version 0.3.0 and earlier answer with status
-// 404.
+// not verify them. The node waits up to wait for the last one, or for its peers to sign some that it has pruned. Nodes of
+// version 0.3.0 and earlier answer with status 404.
 func (c *Client) Beacons(ctx context.Context, from, to uint64, wait time.Duration) (api.Beacons, error) {
 	if wait > 0 {
 		ctx = withIdling(ctx, wait+turnWait)

@@ -2,8 +2,10 @@ package logstore
 
 import (
 	"context"
+	"time"
 
 	"abad/coin"
+	"abad/internal/pace"
 	"abad/store"
 )
 
@@ -43,6 +45,35 @@ func (r *Reader) WaitBeacon(ctx context.Context, height uint64) error {
 		_, known := r.StoredBeacon(height)
 		return known || height <= r.conf.Store.Dropped()
 	})
+}
+
+// Readers get at most resignSpan beacons signed again per resignPause. That takes a third of what each peer spends on this node.
+const (
+	resignSpan  = 32
+	resignPause = 250 * time.Millisecond
+)
+
+// ResignBeacons has the members sign the first beacons of a range that this node has pruned. A follower needs that for blocks that
+// it copied just before they were pruned. It returns nil if there are none by the present key, or too few members answer.
+func (r *Reader) ResignBeacons(ctx context.Context, from, to uint64) map[uint64][]byte {
+	var pruned []uint64
+	for h := max(from, 1); h <= min(to, r.Height()) && (pruned == nil || h < pruned[0]+resignSpan); h++ {
+		if r.conf.Keys.Of(h) == r.conf.Keys.Present && !r.conf.Store.HasBlock(h) && !r.conf.Store.IsKept(h) {
+			pruned = append(pruned, h)
+		}
+	}
+	if pruned == nil || r.conf.SignBeacons == nil {
+		return nil
+	}
+	end, err := r.resigning.await(ctx)
+	if err != nil {
+		return nil
+	}
+	defer end()
+	if pace.Sleep(ctx, resignPause) != nil {
+		return nil
+	}
+	return r.conf.SignBeacons(ctx, pruned)
 }
 
 // UnverifiedBeacon returns the beacon in the certificate of a block, or one that a backup or an earlier release has left; or nil.

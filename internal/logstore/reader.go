@@ -23,16 +23,17 @@ import (
 // Reader reads the log in a store, and proves what is there. Nodes have one, and so do followers
 // (package follow).
 type Reader struct {
-	conf     ReaderConfig
-	onDemand onDemandCertifier
-	former   onDemandCertifier // for the beacons of earlier keys
-	absence  absence
-	ids      *idindex.Index
-	arrived  arrived
-	carried  carried
-	last     lastRead
-	proving  chan struct{}               // limits the batches that are in memory for proofs
-	proved   atomic.Pointer[provedIndex] // the last one, since readers prove a block's values one after another
+	conf      ReaderConfig
+	onDemand  onDemandCertifier
+	former    onDemandCertifier // for the beacons of earlier keys
+	resigning turn              // see [Reader.ResignBeacons]
+	absence   absence
+	ids       *idindex.Index
+	arrived   arrived
+	carried   carried
+	last      lastRead
+	proving   chan struct{}               // limits the batches that are in memory for proofs
+	proved    atomic.Pointer[provedIndex] // the last one, since readers prove a block's values one after another
 }
 
 type provedIndex struct {
@@ -40,7 +41,7 @@ type provedIndex struct {
 	proof  []byte
 }
 
-// ReaderConfig describes a log. All fields are required, except for Want and Filling.
+// ReaderConfig describes a log. All fields are required, except for Want, SignBeacons and Filling.
 type ReaderConfig struct {
 	Store *store.Store
 	Dir   string // of the store
@@ -58,6 +59,8 @@ type ReaderConfig struct {
 	Certify func(ctx context.Context, height uint64) (ledger.Certificate, error)
 	// FormerBeacon gets the beacon of a kept block, or one of an earlier key, from others. The certificate has nothing else.
 	FormerBeacon func(ctx context.Context, height uint64) (ledger.Certificate, error)
+	// SignBeacons makes the beacons of some blocks by the present key with the shares of peers, or returns nil. The heights are in order.
+	SignBeacons func(ctx context.Context, heights []uint64) map[uint64][]byte
 	// Filling reports whether the values that the store lacks may be about to arrive. Lookups that need them are unsure meanwhile.
 	Filling func() bool
 	// Nameless says that the store keeps no names of the values that it lacks, like that of a follower.

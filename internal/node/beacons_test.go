@@ -9,6 +9,7 @@ import (
 	"math"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	drand "github.com/drand/kyber-bls12381"
 	//lint:ignore SA1019 its aggregation is deprecated, which nobody uses here
@@ -388,6 +389,37 @@ func TestBeaconThatNobodyHas(t *testing.T) {
 		c.start(2)
 		if beacon := onDemand(t, func() ([]byte, error) { return c.nodes[0].Beacon(t.Context(), 2) }); beacon != nil {
 			t.Errorf("%x", beacon)
+		}
+	})
+}
+
+func TestPrunedBeaconsAreSignedAgain(t *testing.T) {
+	tier.Slow(t)
+	inBubble(t, func(t *testing.T) {
+		c, _ := withoutHeaders(t, 4, 0, 1, 2, 3)
+		c.kill(3)
+		n := c.nodes[0]
+		began := time.Now()
+		signed := n.ResignBeacons(within(t), 0, beacons.MaxGroup-1) // block 1 is kept
+		for h := uint64(2); h < 34; h++ {
+			if err := n.keys.Present.Verify(coin.BeaconMessage(h), signed[h]); err != nil {
+				t.Errorf("block %d: %v", h, err)
+			}
+		}
+		if took := time.Since(began); len(signed) != 32 || took < 250*time.Millisecond {
+			t.Errorf("a reader gets %d beacons signed in %v", len(signed), took)
+		}
+		if signed := n.ResignBeacons(within(t), n.Height(), n.Height()+9); signed != nil {
+			t.Errorf("%d beacons of blocks that are stored or yet to come", len(signed))
+		}
+
+		c.start(3)
+		c.quiet()
+		c.killAll()
+		c.renew()
+		c.startAll()
+		if signed := c.nodes[0].ResignBeacons(within(t), 2, 9); signed != nil {
+			t.Errorf("%d blocks get a second beacon, by the next key", len(signed))
 		}
 	})
 }

@@ -52,6 +52,9 @@ func (n *Node) wire() (err error) {
 		},
 		Filling:      func() bool { return n.catchUp.Filling() },
 		FormerBeacon: func(ctx context.Context, h uint64) (ledger.Certificate, error) { return n.Beacons.Get(ctx, h) },
+		SignBeacons: func(ctx context.Context, heights []uint64) map[uint64][]byte {
+			return n.Signer.SignBeacons(ctx, heights)
+		},
 	})
 	n.wireTopics()
 	n.driver = n.newDriver()

@@ -18,7 +18,7 @@ import (
 	"abad/internal/logstore"
 )
 
-// getBeacons returns stored beacons. It asks no other node, so it also works where these are gone.
+// getBeacons returns stored beacons. It also works where the other nodes are gone: these sign pruned ones only while the client waits.
 func (s *Server) getBeacons(w *reply, r *http.Request) error {
 	q, err := query(r, "from", "to", "wait")
 	if err != nil {
@@ -39,7 +39,13 @@ func (s *Server) getBeacons(w *reply, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	if err := s.waitAtMost(w, r, wait, func(ctx context.Context) error { return s.source.WaitBeacon(ctx, to) }); err != nil {
+	var resigned map[uint64][]byte
+	if err := s.waitAtMost(w, r, wait, func(ctx context.Context) error {
+		if resigned = s.source.ResignBeacons(ctx, from, to); resigned != nil {
+			return nil
+		}
+		return s.source.WaitBeacon(ctx, to)
+	}); err != nil {
 		return err
 	}
 	reserved, err := s.admitReader(w, s.others, "too many requests are in progress on this node")
@@ -49,7 +55,11 @@ func (s *Server) getBeacons(w *reply, r *http.Request) error {
 	defer reserved.release()
 	list := api.Beacons{Beacons: []api.Beacon{}}
 	for i := range to - from + 1 {
-		if sig, known := s.source.StoredBeacon(from + i); sig != nil {
+		sig, known := s.source.StoredBeacon(from + i)
+		if !known {
+			sig = resigned[from+i]
+		}
+		if sig != nil {
 			list.Beacons = append(list.Beacons, s.beaconDocument(from+i, sig))
 		} else if known {
 			list.Lost = append(list.Lost, from+i)

@@ -44,6 +44,7 @@ type Source interface {
 	Beacon(ctx context.Context, height uint64) ([]byte, error)
 	StoredBeacon(height uint64) (beacon []byte, known bool)
 	WaitBeacon(ctx context.Context, height uint64) error
+	ResignBeacons(ctx context.Context, from, to uint64) map[uint64][]byte
 	// Round returns the number that the beacon of a block signs, and HeightOf the block of a round.
 	Round(height uint64) uint64
 	HeightOf(round uint64) (height uint64, known bool)

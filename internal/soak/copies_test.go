@@ -18,7 +18,7 @@ import (
 // A tally has these.
 const (
 	loneProofs    = "proofs by a copy that is alone"
-	prunedBeacons = "beacons that were pruned before a copy got them"
+	prunedBeacons = "beacons of retired keys that were pruned before a copy got them"
 	loneBeacons   = "beacons at a copy that is alone"
 )
 
@@ -150,9 +150,11 @@ func (t *trial) checkBeacons(p *process, end uint64) {
 	})
 }
 
-// beaconIsPruned reports whether a copy has got a block, and all its sources have pruned the header before it could get the beacon.
+// beaconIsPruned reports whether a copy has got a block, and all its sources have pruned the header and retired the key before it
+// could get the beacon.
 func (t *trial) beaconIsPruned(p *process, block uint64) bool {
-	if !t.mayLackHeader(p, block, &client.Error{Code: api.CodePruned}) {
+	key, present := t.keys[t.roster().Ended.Of(block)-1], t.keys[len(t.keys)-1]
+	if key.String() == present.String() || !t.mayLackHeader(p, block, &client.Error{Code: api.CodePruned}) {
 		return false
 	}
 	return !slices.ContainsFunc(t.with(plain, fragile), func(source *process) bool {

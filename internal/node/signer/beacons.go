@@ -204,20 +204,21 @@ func (c *Signer) makeBeacons(ctx context.Context, g *beacons.Group) {
 			c.line.passOver(next[i])
 		}
 	}
-	released := 0
-	if !m.combine() {
-		_ = c.peers.AskAll(ctx, func(ctx context.Context, id bft.ID) (func() bool, error) {
-			answer, err := peers.AskBeaconShares.Ask(ctx, c.peers, id, r)
-			if peers.Refused(err) {
-				return func() bool { released++; return false }, nil
-			}
-			return func() bool { return m.add(id, byHeight(r, answer)) && m.combine() }, err
-		})
-	}
+	released := m.complete(ctx)
 	c.line.released.Store(int32(released))
 	if g.Accept(m.beacons); m.beacons == nil && released > 0 {
 		c.certifyEach(ctx, g)
 	}
+}
+
+// SignBeacons is the SignBeacons of a node's [logstore.ReaderConfig].
+func (c *Signer) SignBeacons(ctx context.Context, heights []uint64) map[uint64][]byte {
+	if c.head.Unconfirmed() {
+		return nil
+	}
+	m := &groupMaker{signer: c, heights: heights, shares: map[bft.ID]map[uint64][]byte{}}
+	m.complete(ctx)
+	return m.beacons
 }
 
 // groupMaker makes the beacons of some blocks from the shares of this node and of f peers.
@@ -239,6 +240,22 @@ func (m *groupMaker) add(from bft.ID, shares map[uint64][]byte) bool {
 	}
 	m.from, m.shares[from] = append(m.from, from), shares
 	return true
+}
+
+// complete asks all peers for the shares that are still needed. It returns how many of them do not know the request.
+func (m *groupMaker) complete(ctx context.Context) (released int) {
+	if m.combine() {
+		return 0
+	}
+	c, r := m.signer, peers.BeaconsRequest{From: m.heights[0], To: m.heights[len(m.heights)-1]}
+	_ = c.peers.AskAll(ctx, func(ctx context.Context, id bft.ID) (func() bool, error) {
+		answer, err := peers.AskBeaconShares.Ask(ctx, c.peers, id, r)
+		if peers.Refused(err) {
+			return func() bool { released++; return false }, nil
+		}
+		return func() bool { return m.add(id, byHeight(r, answer)) && m.combine() }, err
+	})
+	return released
 }
 
 // combine reports whether the beacons are made. It drops the shares of peers that have a bad one.

@@ -301,6 +301,9 @@ func (l *Log) Beacon(ctx context.Context, height uint64) ([]byte, error) {
 func (l *Log) StoredBeacon(uint64) ([]byte, bool)                  { return nil, false }
 func (l *Log) WaitBeacon(ctx context.Context, height uint64) error { return l.WaitHeight(ctx, height) }
 
+// ResignBeacons finds none, because no header is pruned.
+func (l *Log) ResignBeacons(context.Context, uint64, uint64) map[uint64][]byte { return nil }
+
 // Certificate gives what Certify was given.
 func (l *Log) Certificate(_ context.Context, height uint64) (ledger.Certificate, error) {
 	defer l.lock()()
