@@ -25,6 +25,7 @@ type Group struct {
 
 	keeper  *Keeper
 	missing []uint64
+	grown   bool // it has got some
 }
 
 // Missing returns the blocks that still lack their beacons, in order. They are less than [MaxGroup] apart.
@@ -62,7 +63,7 @@ func (g *Group) Accept(beacons map[uint64][]byte) {
 	}
 	// They stay missing if the disk is full or has failed, which others report.
 	if s := g.keeper.conf.Store; len(list) > 0 && logstore.HasRoom(s) && s.PutBeacons(list) == nil {
-		g.missing = rest
+		g.missing, g.grown = rest, true
 		g.keeper.conf.Changed.Signal()
 	}
 }

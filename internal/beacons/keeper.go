@@ -177,8 +177,8 @@ func (k *Keeper) fillOld(ctx context.Context) {
 				from++
 			}
 			began := time.Now()
-			done := k.fill(ctx, from, gap.To, &Group{Due: gap.To}).Done()
-			if below = from - 1; done {
+			g := k.fill(ctx, from, gap.To, &Group{Due: gap.To})
+			if below = from - 1; g.Done() || g.grown { // pruned ones come a few at a time
 				pauses.Reset()
 				k.rest(ctx, min(time.Since(began), longestPause))
 				continue

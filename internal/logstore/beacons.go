@@ -47,33 +47,39 @@ func (r *Reader) WaitBeacon(ctx context.Context, height uint64) error {
 	})
 }
 
-// Readers get at most resignSpan beacons signed again per resignPause. That takes a third of what each peer spends on this node.
 const (
-	resignSpan  = 32
-	resignPause = 250 * time.Millisecond
+	// resignSpan is how many beacons all waiting readers share, so that each has its turn soon however many there are.
+	resignSpan = 32
+	// resignPause is the time per beacon. Signing at that rate takes a third of what each peer spends on this node's requests.
+	resignPause = 8 * time.Millisecond
 )
 
 // ResignBeacons has the members sign the first beacons of a range that this node has pruned. A follower needs that for blocks that
 // it copied just before they were pruned. It returns nil if there are none by the present key, or too few members answer.
 func (r *Reader) ResignBeacons(ctx context.Context, from, to uint64) map[uint64][]byte {
-	var pruned []uint64
-	for h := max(from, 1); h <= min(to, r.Height()) && (pruned == nil || h < pruned[0]+resignSpan); h++ {
-		if r.conf.Keys.Of(h) == r.conf.Keys.Present && !r.conf.Store.HasBlock(h) && !r.conf.Store.IsKept(h) {
-			pruned = append(pruned, h)
-		}
+	isPruned := func(h uint64) bool {
+		return r.conf.Keys.Of(h) == r.conf.Keys.Present && !r.conf.Store.HasBlock(h) && !r.conf.Store.IsKept(h)
 	}
-	if pruned == nil || r.conf.SignBeacons == nil {
+	from, to = max(from, 1), min(to, r.Height())
+	for from <= to && !isPruned(from) {
+		from++
+	}
+	if from > to || r.conf.SignBeacons == nil {
 		return nil
 	}
 	end, err := r.resigning.await(ctx)
 	if err != nil {
 		return nil
 	}
-	defer end()
-	if pace.Sleep(ctx, resignPause) != nil {
+	heights := []uint64{from}
+	for h, most := from+1, resignSpan/r.resigning.calls(); h <= to && len(heights) < most && isPruned(h); h++ {
+		heights = append(heights, h)
+	}
+	err = pace.Sleep(ctx, time.Duration(len(heights))*resignPause)
+	if end(); err != nil {
 		return nil
 	}
-	return r.conf.SignBeacons(ctx, pruned)
+	return r.conf.SignBeacons(ctx, heights)
 }
 
 // UnverifiedBeacon returns the beacon in the certificate of a block, or one that a backup or an earlier release has left; or nil.

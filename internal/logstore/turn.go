@@ -72,6 +72,16 @@ func (t *turn) await(ctx context.Context) (end func(), err error) {
 	return nil, err
 }
 
+// calls returns how many hold the turn or wait for it.
+func (t *turn) calls() (count int) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	for _, q := range t.queues {
+		count += q.calls
+	}
+	return count
+}
+
 func (t *turn) join(client string) *queue {
 	t.mu.Lock()
 	defer t.mu.Unlock()

@@ -6,7 +6,9 @@ import (
 	"crypto/sha256"
 	"encoding/binary"
 	"errors"
+	"fmt"
 	"math"
+	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -420,6 +422,32 @@ func TestPrunedBeaconsAreSignedAgain(t *testing.T) {
 		c.startAll()
 		if signed := c.nodes[0].ResignBeacons(within(t), 2, 9); signed != nil {
 			t.Errorf("%d blocks get a second beacon, by the next key", len(signed))
+		}
+	})
+}
+
+// A follower waits three seconds for its turn.
+func TestReadersDoNotKeepPrunedBeaconsFromAFollower(t *testing.T) {
+	tier.Slow(t)
+	inBubble(t, func(t *testing.T) {
+		c, _ := withoutHeaders(t, 1, 0)
+		n := c.nodes[0]
+		ctx, stop := context.WithCancel(t.Context())
+		var readers sync.WaitGroup
+		defer readers.Wait()
+		defer stop()
+		for i := range 100 {
+			readers.Go(func() {
+				for ctx.Err() == nil {
+					n.ResignBeacons(logstore.ForClient(ctx, fmt.Sprint("reader ", i)), 2, beacons.MaxGroup)
+				}
+			})
+		}
+		time.Sleep(time.Second)
+		follower, cancel := context.WithTimeout(logstore.ForClient(ctx, "follower"), 3*time.Second)
+		defer cancel()
+		if n.ResignBeacons(follower, 2, 2) == nil {
+			t.Error("the follower gets no beacon")
 		}
 	})
 }
