@@ -29,9 +29,6 @@ const (
 	// changePatience is how long the new members wait for those that run, but whose operators want no change. These get
 	// their share later.
 	changePatience = 10 * time.Second
-	// topicsPatience is how long a change waits for this node's topics. A faulty peer could supply them as slowly as it likes,
-	// and so prevent its own removal.
-	topicsPatience = 3 * time.Minute
 	// overTrips is for how many round trips a node stays after the end of an era if it can enter the next one alone. Its
 	// last signatures may still be on their way, and without them the others would have to ask.
 	overTrips = 4
@@ -206,8 +203,10 @@ func (n *Node) makeNext(ctx context.Context, c home.Change, resumed bool) error 
 	if err := n.awaitCopies(ctx, c, resumed); err != nil {
 		return err
 	}
-	if err := n.awaitTopics(ctx, c, resumed); err != nil {
-		return err
+	if !resumed { // the end of the era waits for topics too, but there the members that leave count
+		if err := n.Node.AwaitTopics(ctx); err != nil {
+			return err
+		}
 	}
 	// The era cannot end without its beacons, and takes no more values then. So old blocks get theirs first.
 	height := n.Node.Height()
@@ -308,32 +307,6 @@ func (n *Node) awaitCopies(ctx context.Context, c home.Change, resumed bool) err
 	})
 	defer long.Stop()
 	return n.Node.PrepareToLose(ctx, leaving)
-}
-
-var errNoTopics = errors.New("this node is still recovering its topics, and will take part within a few minutes")
-
-// awaitTopics waits while this node can expect its topics from a peer. In the next era that peer may be gone, or have only a head by
-// a retired key. With the topics at the n-f members that deal, f+1 correct ones can sign a new head.
-func (n *Node) awaitTopics(ctx context.Context, c home.Change, resumed bool) error {
-	if resumed {
-		return nil
-	}
-	waiting := &wanted{change: c.ID(), err: errNoTopics}
-	defer n.wants.CompareAndSwap(waiting, nil)
-	for waited := time.Duration(0); n.Node.RecoversTopics(); waited += changePause {
-		switch waited {
-		case changePatience:
-			n.log.Info("the membership change waits until this node has recovered its topics")
-			n.wants.Store(waiting)
-		case topicsPatience:
-			n.log.Warn("continuing the membership change although this node has not recovered its topics", "waited", waited)
-			return nil
-		}
-		if err := pace.Sleep(ctx, changePause); err != nil {
-			return err
-		}
-	}
-	return nil
 }
 
 // awaitWanted waits until n-f members want a change that keeps the key. To deal is to entrust this node's share of the

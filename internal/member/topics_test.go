@@ -55,17 +55,12 @@ func TestANodeDoesNotDealWhileItRecoversItsTopics(t *testing.T) {
 // With f nodes dead, their removal needs every other node, whatever keeps it from its topics.
 func TestTheWaitForTopicsEnds(t *testing.T) {
 	n := withoutTopics(t)
-	for resumed, want := range map[bool]time.Duration{false: topicsPatience, true: 0} {
-		synctest.Test(t, func(t *testing.T) {
-			ctx, cancel := context.WithTimeout(t.Context(), time.Hour)
-			defer cancel()
+	synctest.Test(t, func(t *testing.T) {
+		for _, want := range []time.Duration{3 * time.Minute, 0} { // before it deals, and at the end of the era
 			began := time.Now()
-			if err := n.awaitTopics(ctx, home.Change{}, resumed); err != nil || time.Since(began) != want {
-				t.Errorf("resumed %v: %v after %v, want to go on after %v", resumed, err, time.Since(began), want)
+			if err := n.Node.AwaitTopics(t.Context()); err != nil || time.Since(began) != want {
+				t.Errorf("%v after %v, want to go on after %v", err, time.Since(began), want)
 			}
-			if w := n.wants.Load(); w != nil {
-				t.Errorf("the node still reports: %v", w.err)
-			}
-		})
-	}
+		}
+	})
 }

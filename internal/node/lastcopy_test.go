@@ -71,7 +71,7 @@ func TestTheLastCopyOfTheTopicsSurvivesANewKey(t *testing.T) {
 		slow.Store(true)
 		returned := c.leaveOneCopy(1)
 		time.AfterFunc(time.Minute, func() { slow.Store(false) })
-		returned.await("the change", func(n *Node) bool { return !n.RecoversTopics() })
+		returned.await("the change", func(n *Node) bool { return !n.recoversTopics() })
 		end := c.nodes[0].Height()
 		returned.await("the last block", func(n *Node) bool { return n.Height() == end })
 		running := slices.Concat(c.steady[:1], c.gone, c.away)

@@ -70,9 +70,10 @@ type Node struct {
 	pruner     *logstore.Pruner
 	frontiers  *fresh.Poll[replica.Frontier] // see [Node.Fresh]
 
-	entered  bool                  // see [Node.Entered]
-	restored atomic.Bool           // the driver has all that the store has
-	helped   pace.Throttle[bft.ID] // a node that keeps asking for its share of the key must not fill the log
+	entered       bool                  // see [Node.Entered]
+	restored      atomic.Bool           // the driver has all that the store has
+	topicsOverdue atomic.Bool           // [topicsPatience] has run out, so the end of the era does not wait again
+	helped        pace.Throttle[bft.ID] // a node that keeps asking for its share of the key must not fill the log
 }
 
 // New opens the store and restores the ledger from it. It sends nothing and starts no goroutine.

@@ -5,16 +5,20 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"sync/atomic"
 	"testing"
+	"time"
 
 	"abad/internal/codec"
 	"abad/internal/node/peers"
+	"abad/internal/testnet"
 	"abad/internal/tier"
 	"abad/internal/topics"
 	"abad/internal/wire"
+	"abad/store"
 )
 
-func mayDeal(n *Node) bool { return !n.RecoversTopics() }
+func mayDeal(n *Node) bool { return !n.recoversTopics() }
 
 // pruneAnEntry stops all nodes after those that are not away have pruned an entry, which the others have missed.
 func (c thirds) pruneAnEntry() {
@@ -78,5 +82,84 @@ func TestAChangeWaitsForTheBlocksAfterTheLastHead(t *testing.T) {
 		late.Store(false)
 		returned.await("the topics", hasTopicsUpTo(c.nodes[0].Height(), 1))
 		returned.await("the change", mayDeal)
+	})
+}
+
+// One round fails. In the next, node 0 supplies the blocks after its head, and that takes a while.
+func TestAChangeWaitsWhileTheBlocksArrive(t *testing.T) {
+	tier.Slow(t)
+	inBubble(t, func(t *testing.T) {
+		c := newThirds(t, 7)
+		var away, slow atomic.Bool
+		var served atomic.Int64
+		away.Store(true)
+		c.confs[0].hooks.answer = func(_ context.Context, kind byte, honest func() ([]byte, error)) ([]byte, error) {
+			if away.Load() && (kind == wire.AskBatch || kind == wire.AskTopics) {
+				return nil, peers.ErrNotYet
+			}
+			if kind == wire.AskBatch && slow.Load() {
+				time.Sleep(3 * time.Second)
+				served.Add(1)
+			}
+			return honest()
+		}
+		returned := c.leaveOneCopy(1)
+		atEach(c.gone, func(i int) {
+			c.kill(i)
+			c.confs[i].hooks.answer = func(_ context.Context, kind byte, honest func() ([]byte, error)) ([]byte, error) {
+				switch kind {
+				case wire.AskTopics:
+					return codec.Marshal(topics.Answer{Lacks: true}), nil
+				case wire.AskTopicsShare:
+					return nil, peers.ErrNotYet
+				case wire.AskBatch:
+					return nil, store.ErrNotFound
+				}
+				return honest()
+			}
+			c.start(i)
+		})
+		time.Sleep(time.Minute)
+		n := c.nodes[5]
+		slow.Store(true)
+		away.Store(false)
+		began, end := time.Now(), c.nodes[0].Height()
+		testnet.Poll(3*time.Minute, 50*time.Millisecond, func() bool { return mayDeal(n) && hasTopicsUpTo(1, 1)(n) })
+		if behind, _ := n.topics.Behind(); behind {
+			t.Errorf("the node would deal after %v, while node 0 supplies the blocks (%d batches so far): %+v", time.Since(began), served.Load(), c.status(5).Topics)
+		}
+		returned.await("the topics", hasTopicsUpTo(end, 1))
+	})
+}
+
+// Node 3 is left behind, and nobody gives it a snapshot yet. So it has no gap that its topics would have to get past.
+func TestAChangeWaitsForAStateTransfer(t *testing.T) {
+	tier.Slow(t)
+	inBubble(t, func(t *testing.T) {
+		c := newThirds(t, 4)
+		c.withhold(wire.AskSnapshot, 0, 1, 2).Store(true)
+		c.begin()
+		c.outrun()
+		c.start(3)
+		c.makeBlocks(2, 0)
+		if time.Sleep(time.Second); mayDeal(c.nodes[3]) {
+			t.Errorf("it would deal at block %d, and its peers begin with block %d", c.nodes[3].Height(), c.nodes[0].First())
+		}
+	})
+}
+
+// Node 3 has dealt before it lost its topics, and the era cannot end without it.
+func TestTheEndOfAnEraWaitsForTheTopics(t *testing.T) {
+	tier.Slow(t)
+	inBubble(t, func(t *testing.T) {
+		c := newThirds(t, 4)
+		slow := c.withhold(wire.AskTopics, 0)
+		slow.Store(true)
+		c.leaveOneCopy(1)
+		time.AfterFunc(30*time.Second, func() { slow.Store(false) })
+		c.endEraAmong([]int{0, 2, 3})
+		if n := c.nodes[3]; !hasTopicsUpTo(n.Lacking().Last(), 1)(n) {
+			t.Errorf("the era has ended without them: %+v", c.status(3).Topics)
+		}
 	})
 }

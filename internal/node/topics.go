@@ -11,6 +11,7 @@ import (
 	"abad/bft"
 	"abad/internal/node/peers"
 	"abad/internal/node/signer"
+	"abad/internal/pace"
 	"abad/internal/topics"
 	"abad/proof"
 	"abad/topic"
@@ -25,9 +26,34 @@ func (n *Node) AppendEntries(ctx context.Context, entries []*topic.Signed) ([]ap
 	return n.topics.Append(ctx, entries, 0, topics.Log{NewID: n.Mempool.NewID, Enqueue: enqueue})
 }
 
-// RecoversTopics reports whether this node lacks its topics, and its peers may yet supply them.
-func (n *Node) RecoversTopics() bool {
-	return n.topics.Enabled() == nil && (n.topics.AwaitsRecords() || n.catchUp.FillingTopics())
+// topicsPatience is how long a membership change waits for this node's topics. A faulty peer could supply them as slowly as it likes,
+// and so prevent its own removal.
+const topicsPatience = 3 * time.Minute
+
+// AwaitTopics waits while this node can expect its topics from a peer. In the next era that peer may be gone, or have only a head by
+// a retired key. With the topics at n-f members, f+1 correct ones can sign a new head. The error is that of ctx.
+func (n *Node) AwaitTopics(ctx context.Context) error {
+	const pause = 100 * time.Millisecond
+	for waited := time.Duration(0); n.recoversTopics() && !n.topicsOverdue.Load(); waited += pause {
+		switch waited {
+		case time.Second:
+			n.config.Log.Info("the membership change waits until this node has recovered its topics")
+		case topicsPatience:
+			n.config.Log.Warn("continuing the membership change although this node has not recovered its topics", "waited", waited)
+			n.topicsOverdue.Store(true)
+			return nil
+		}
+		if err := pace.Sleep(ctx, pause); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// recoversTopics reports whether this node lacks its topics, and its peers may yet supply them. One that is far behind may be about
+// to need a state transfer.
+func (n *Node) recoversTopics() bool {
+	return n.topics.Enabled() == nil && (n.catchUp.FarBehind() || n.topics.AwaitsRecords() || n.catchUp.FillingTopics())
 }
 
 // wireTopics ties the topics to this node's links and its share of the key.

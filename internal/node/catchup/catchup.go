@@ -101,6 +101,7 @@ type Syncer struct {
 	filling   atomic.Bool               // the store has [fillingMeta]
 	rareSince atomic.Pointer[time.Time] // see [rarePatience]
 	exhausted atomic.Bool               // the peers have been asked for all values that the topics need
+	supplied  atomic.Bool               // a batch has arrived since the last round ended
 
 	mu      sync.Mutex
 	lacking bft.IDSet // peers that lack the next blocks or their values
@@ -172,7 +173,7 @@ func (c *Syncer) Ticked() {
 // fetcher looks for its batches, and a second request would make a slow link slower.
 func (c *Syncer) missesVotes() bool {
 	next := c.store.Height() + 1
-	return c.positions.Credible().Certified >= next && !c.conf.Batches.BlockWaits(next) || c.farBehind()
+	return c.positions.Credible().Certified >= next && !c.conf.Batches.BlockWaits(next) || c.FarBehind()
 }
 
 // standsAt reports whether the log is still here, and does not just wait for batches.
@@ -200,9 +201,9 @@ func (c *Syncer) watchPeers(ctx context.Context) {
 	}
 }
 
-// farBehind reports whether a correct node has certified blocks whose votes are gone. The claim of
+// FarBehind reports whether a correct node has certified blocks whose votes are gone. The claim of
 // a single peer does not count here. That peer is asked if blocks stop coming.
-func (c *Syncer) farBehind() bool {
+func (c *Syncer) FarBehind() bool {
 	return c.positions.FarAheadOf(c.store.Height(), c.conf.Rules.Epochs)
 }
 

@@ -110,7 +110,7 @@ func TestFarBehind(t *testing.T) {
 		for i, height := range c.certified {
 			f.positions.Set(bft.ID(i+1), net.Position{Certified: height})
 		}
-		if got := f.farBehind(); got != c.want {
+		if got := f.FarBehind(); got != c.want {
 			t.Errorf("%s: %v", name, got)
 		}
 	}

@@ -100,7 +100,7 @@ func (c *Syncer) FillValues(ctx context.Context, retain logstore.Retention) erro
 		case err != nil:
 			return err
 		default:
-			c.exhausted.Store(forTopics)
+			c.exhausted.Store(!c.supplied.Swap(false) && forTopics)
 			if err := c.endRound(left); err != nil || len(left) == 0 && !behind {
 				return err
 			}
@@ -151,7 +151,7 @@ func (c *Syncer) fillRound(ctx context.Context, retain logstore.Retention) (left
 		if top-last >= retain.Least && (aged || retain.Bytes > 0 && bytes > retain.Bytes) {
 			return nil, nil
 		}
-		if c.farBehind() { // the newest blocks need the same links
+		if c.FarBehind() { // the newest blocks need the same links
 			_ = pace.Sleep(ctx, time.Since(began))
 		}
 	}
@@ -227,6 +227,8 @@ func (c *Syncer) pullMissing(ctx context.Context, blocks []*ledger.Block) (whole
 				} else if err != nil {
 					return errors.Join(ErrUnconfirmed, err)
 				}
+				c.exhausted.Store(false)
+				c.supplied.Store(true)
 				return c.store.PutBatch(t.Digest, fillAuthor, data)
 			})
 		}
