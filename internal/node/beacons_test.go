@@ -395,13 +395,21 @@ func TestBeaconThatNobodyHas(t *testing.T) {
 	})
 }
 
+// withoutBeacons starts a cluster in which node 0 has pruned more headers than it signs beacons for at once.
+func withoutBeacons(t *testing.T, nodes ...int) *cluster {
+	c, _ := withoutHeaders(t, len(nodes), nodes...)
+	for c.nodes[0].store.Dropped() < 40 {
+		c.makeBlocks(10, 0)
+	}
+	return c
+}
+
 func TestPrunedBeaconsAreSignedAgain(t *testing.T) {
 	tier.Slow(t)
 	inBubble(t, func(t *testing.T) {
-		c, _ := withoutHeaders(t, 4, 0, 1, 2, 3)
+		c := withoutBeacons(t, 0, 1, 2, 3)
 		c.kill(3)
-		n := c.nodes[0]
-		began := time.Now()
+		n, began := c.nodes[0], time.Now()
 		signed := n.ResignBeacons(within(t), 0, beacons.MaxGroup-1) // block 1 is kept
 		for h := uint64(2); h < 34; h++ {
 			if err := n.keys.Present.Verify(coin.BeaconMessage(h), signed[h]); err != nil {
@@ -414,14 +422,20 @@ func TestPrunedBeaconsAreSignedAgain(t *testing.T) {
 		if signed := n.ResignBeacons(within(t), n.Height(), n.Height()+9); signed != nil {
 			t.Errorf("%d beacons of blocks that are stored or yet to come", len(signed))
 		}
+	})
+}
 
-		c.start(3)
+// A lone node needs no peer's share, so nobody else would refuse.
+func TestANewKeySignsNoPrunedBeacon(t *testing.T) {
+	tier.Slow(t)
+	inBubble(t, func(t *testing.T) {
+		c := withoutBeacons(t, 0)
 		c.quiet()
 		c.killAll()
 		c.renew()
 		c.startAll()
 		if signed := c.nodes[0].ResignBeacons(within(t), 2, 9); signed != nil {
-			t.Errorf("%d blocks get a second beacon, by the next key", len(signed))
+			t.Errorf("%d blocks get a second beacon", len(signed))
 		}
 	})
 }
@@ -430,8 +444,7 @@ func TestPrunedBeaconsAreSignedAgain(t *testing.T) {
 func TestReadersDoNotKeepPrunedBeaconsFromAFollower(t *testing.T) {
 	tier.Slow(t)
 	inBubble(t, func(t *testing.T) {
-		c, _ := withoutHeaders(t, 1, 0)
-		n := c.nodes[0]
+		n := withoutBeacons(t, 0).nodes[0]
 		ctx, stop := context.WithCancel(t.Context())
 		var readers sync.WaitGroup
 		defer readers.Wait()
