@@ -162,14 +162,15 @@ func (s *Store) free() error {
 	done, written := *s.freed.Load(), s.folded().Height
 	pruned, nameless, headless := s.pruned.Load(), s.nameless.Load(), s.headless.Load()
 	files, err := s.freeFiles(max(done.Values, s.punched), pruned)
-	if err != nil {
+	done.Files = max(done.Files, files)
+	if s.freed.Store(new(done)); err != nil { // some files may be gone, whatever fails
 		return err
 	}
 	s.punched = pruned
 	err = errors.Join(s.values.free(done.Values, pruned, written), s.names.free(done.Names, nameless, written), s.blocks.free(done.Blocks, headless, written))
 	err = errors.Join(err, s.beacons.free(done.Blocks, headless, written))
 	if err == nil { // a fold may still write what is pruned already
-		s.freed.Store(&freed{min(pruned, written), min(nameless, written), min(headless, written), max(done.Files, files)})
+		s.freed.Store(&freed{min(pruned, written), min(nameless, written), min(headless, written), done.Files})
 	}
 	return err
 }
@@ -181,7 +182,7 @@ func (s *Store) freeFiles(after, last uint64) (newest uint64, err error) {
 	}
 	if got, err := s.readAt(blockKey, last); err == nil { // otherwise a later block tells
 		if newest, err = s.files.keepOnly(decodeBlock(got.data).inUse); err != nil {
-			return 0, err
+			return newest, err
 		}
 	}
 	for _, e := range s.recent.from([]byte{valuePlaceKey}, func() {}) {
@@ -199,6 +200,25 @@ func (s *Store) freeFiles(after, last uint64) (newest uint64, err error) {
 		}
 	}
 	return newest, err
+}
+
+// recallFreed finds out which batch files were deleted since the last fold, so that nobody misses them. The last pruned block names
+// the files that stay, unless it is in a gap or was filled in. Then any missing file may be one of them.
+func (s *Store) recallFreed() error {
+	done, pruned := *s.freed.Load(), s.pruned.Load()
+	if done.Values >= pruned {
+		return nil
+	}
+	got, _ := s.readAt(blockKey, pruned)
+	inUse := decodeBlock(got.data).inUse
+	done.Files = slices.Max(append(inUse, done.Files))
+	for n := s.files.newest(); len(inUse) == 0 && n > max(done.Files, 1); n-- {
+		if !isThere(s.dir, fileName(n-1)) {
+			done.Files = n
+		}
+	}
+	s.freed.Store(&done)
+	return nil
 }
 
 // punch frees the whole pages of a batch.

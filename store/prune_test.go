@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"abad/batch"
+	"abad/bft"
 	"abad/internal/tier"
 )
 
@@ -70,6 +71,40 @@ func TestPruningDeletesFiles(t *testing.T) {
 	must(t, s.PutCertificate(1, []byte("late")), s.DropBlocks(s.Height(), nil), s.free())
 	fold(t, s)
 	want(fileName(4), s.blocks.fileName(1), s.names.fileName(1), s.values.fileName(1))
+}
+
+// A crash forgets which batch files are deleted, and a block in a gap does not tell.
+func TestPrunedFilesAreNotMissedAfterACrash(t *testing.T) {
+	for name, intoGapFirst := range map[string]bool{"pruned into a gap before": true, "and afterwards": false} {
+		t.Run(name, func(t *testing.T) {
+			s, m := open(t, t.TempDir(), Options{unsynced: true}), newModel(1)
+			for range 5 {
+				s.files.end = fullFile
+				m.extend(t, s, 1, LargeBatch)
+			}
+			s.files.end = fullFile
+			data := m.batch(LargeBatch)
+			must(t, s.PutBatch(batch.Digest(data), 0, data))
+			must(t, s.Commit([]Block{{Height: 100, Record: []byte("after the gap"), Taken: []bft.Hash{batch.Digest(data)}, AfterGap: true}}, nil))
+			fold(t, s)
+			must(t, s.DropBatches(4), s.free())
+			if intoGapFirst {
+				must(t, s.DropBatches(50), s.free())
+			}
+			if isThere(s.dir, fileName(2)) {
+				t.Fatal("no file is deleted")
+			}
+			s = open(t, crash(t, s.dir), Options{unsynced: true})
+			must(t, s.DropBatches(50), s.free(), s.checkFiles(t.Context(), map[string]uint{}))
+			if len(s.CorruptionFound()) > 0 {
+				t.Fatal("a pruned file counts as damage")
+			}
+			must(t, s.remove(fileName(5)), s.checkFiles(t.Context(), map[string]uint{}))
+			if len(s.CorruptionFound()) == 0 {
+				t.Error("a file that is lost goes unnoticed")
+			}
+		})
+	}
 }
 
 func TestDropBlocksKeepsSome(t *testing.T) {

@@ -165,6 +165,7 @@ func (s *Store) openFiles() (err error) {
 		func() error { return s.reindex(h.Indexed, s.hashes.add) },
 		s.loadRedo,
 		s.loadFiles,
+		s.recallFreed,
 	} {
 		if err := step(); err != nil {
 			return err
