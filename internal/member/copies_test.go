@@ -1,10 +1,11 @@
 package member
 
 import (
+	"bytes"
 	"context"
-	"io"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -21,17 +22,28 @@ type removal struct {
 	*Node
 	t      *testing.T
 	change home.Change
+	waits  *waitReport
+}
+
+// waitReport is a log that notices when the node says that it waits for copies.
+type waitReport struct{ atomic.Bool }
+
+func (w *waitReport) Write(line []byte) (int, error) {
+	if bytes.Contains(line, []byte("waits until enough members that stay have caught up")) {
+		w.Store(true)
+	}
+	return len(line), nil
 }
 
 func newRemoval(t *testing.T, name string) removal {
-	r := removal{t: t}
+	r := removal{t: t, waits: new(waitReport)}
 	var running sync.WaitGroup
 	dirs := newHomes(t, 4)
 	t.Cleanup(running.Wait)
 	for _, dir := range slices.Backward(dirs[:3]) {
 		h := load(t, dir)
 		h.Config.Store.Retain, h.Roster.Rules = home.MinRetain, detailsRules-1
-		n := newNode(h, Options{NoAPI: true, Output: io.Discard})
+		n := newNode(h, Options{NoAPI: true, Output: r.waits})
 		r.must(n.open(server.Config{}))
 		running.Go(func() { _ = n.Node.Run(t.Context()) })
 		r.Node = n
@@ -115,8 +127,9 @@ func TestAnAbortedChangeWaitsForCopiesAgain(t *testing.T) {
 		t.Fatal("pruning waits for a change that was aborted")
 	}
 	r.must(home.WriteChange(r.Home.Dir, &r.change))
-	if time.Sleep(2 * changePause); r.wants.Load() != nil {
-		t.Error("the change goes on without node 3")
+	testnet.Poll(time.Minute, 10*time.Millisecond, func() bool { return r.waits.Load() || r.wants.Load() != nil })
+	if !r.waits.Load() || r.wants.Load() != nil {
+		t.Error("the change does not wait for node 3")
 	}
 }
 
