@@ -70,6 +70,9 @@ func (s *Store) loadFiles() error {
 	for _, e := range s.recent.from([]byte{valuePlaceKey}, func() {}) {
 		f.last = max(f.last, decodePlace(e.value).file)
 	}
+	for _, e := range s.recent.from([]byte{blockKey}, func() {}) { // pruning deletes lower numbers, so these must not be used again
+		f.last = slices.Max(append(decodeBlock(e.value).inUse, f.last))
+	}
 	return s.scan([]byte{placeKey}, func(_, data []byte) error {
 		p := decodePlace(data)
 		f.last = max(f.last, p.file)

@@ -202,23 +202,32 @@ func (s *Store) freeFiles(after, last uint64) (newest uint64, err error) {
 	return newest, err
 }
 
-// recallFreed finds out which batch files were deleted since the last fold, so that nobody misses them. The last pruned block names
-// the files that stay, unless it is in a gap or was filled in. Then any missing file may be one of them.
+// recallFreed finds out which batch files were deleted since the last fold, so that nobody misses them.
 func (s *Store) recallFreed() error {
 	done, pruned := *s.freed.Load(), s.pruned.Load()
 	if done.Values >= pruned {
 		return nil
 	}
-	got, _ := s.readAt(blockKey, pruned)
-	inUse := decodeBlock(got.data).inUse
-	done.Files = slices.Max(append(inUse, done.Files))
-	for n := s.files.newest(); len(inUse) == 0 && n > max(done.Files, 1); n-- {
-		if !isThere(s.dir, fileName(n-1)) {
+	spared := sync.OnceValue(func() uint64 { return s.newestFileFrom(pruned) })
+	for n := s.files.newest(); n > max(done.Files, 1); n-- {
+		if !isThere(s.dir, fileName(n-1)) && n <= spared() {
 			done.Files = n
 		}
 	}
 	s.freed.Store(&done)
 	return nil
+}
+
+// newestFileFrom returns the newest batch file at the first block from a height on that names any. Pruning up to that height has
+// deleted only older ones. A block that was filled in names none.
+func (s *Store) newestFileFrom(height uint64) uint64 {
+	for h := height; h <= s.Height(); h = s.skipped().after(h) {
+		got, _ := s.readAt(blockKey, h)
+		if inUse := decodeBlock(got.data).inUse; len(inUse) > 0 {
+			return slices.Max(inUse)
+		}
+	}
+	return s.files.newest()
 }
 
 // punch frees the whole pages of a batch.
