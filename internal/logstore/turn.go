@@ -72,14 +72,11 @@ func (t *turn) await(ctx context.Context) (end func(), err error) {
 	return nil, err
 }
 
-// calls returns how many hold the turn or wait for it.
-func (t *turn) calls() (count int) {
+// clients returns how many hold the turn or wait for it.
+func (t *turn) clients() int {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	for _, q := range t.queues {
-		count += q.calls
-	}
-	return count
+	return len(t.queues)
 }
 
 func (t *turn) join(client string) *queue {
