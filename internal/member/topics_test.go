@@ -56,7 +56,7 @@ func TestANodeDoesNotDealWhileItRecoversItsTopics(t *testing.T) {
 func TestTheWaitForTopicsEnds(t *testing.T) {
 	n := withoutTopics(t)
 	synctest.Test(t, func(t *testing.T) {
-		for _, want := range []time.Duration{3 * time.Minute, 0} { // before it deals, and at the end of the era
+		for _, want := range []time.Duration{3 * time.Minute, 3 * time.Minute} { // a change may be aborted and requested again
 			began := time.Now()
 			if err := n.Node.AwaitTopics(t.Context()); err != nil || time.Since(began) != want {
 				t.Errorf("%v after %v, want to go on after %v", err, time.Since(began), want)

@@ -33,20 +33,36 @@ const topicsPatience = 3 * time.Minute
 // AwaitTopics waits while this node can expect its topics from a peer. In the next era that peer may be gone, or have only a head by
 // a retired key. With the topics at n-f members, f+1 correct ones can sign a new head. The error is that of ctx.
 func (n *Node) AwaitTopics(ctx context.Context) error {
+	return n.awaitTopicsWhile(ctx, func() bool {
+		mayBeBehind := n.peers.Positions.InTouch()+1 < n.quorum.Wait()
+		return n.topics.Enabled() == nil && mayBeBehind || n.recoversTopics()
+	})
+}
+
+// awaitTopicsAtEnd is [Node.AwaitTopics] for the last block of an era, when the peers may have left for the next one.
+func (n *Node) awaitTopicsAtEnd(ctx context.Context) error {
+	if n.topicsOverdue.Load() {
+		return nil
+	}
+	return n.awaitTopicsWhile(ctx, n.recoversTopics)
+}
+
+func (n *Node) awaitTopicsWhile(ctx context.Context, expected func() bool) error {
 	const pause = 100 * time.Millisecond
-	for waited := time.Duration(0); n.recoversTopics() && !n.topicsOverdue.Load(); waited += pause {
-		switch waited {
-		case time.Second:
-			n.config.Log.Info("the membership change waits until this node has recovered its topics")
-		case topicsPatience:
-			n.config.Log.Warn("continuing the membership change although this node has not recovered its topics", "waited", waited)
-			n.topicsOverdue.Store(true)
+	for waited := time.Duration(0); waited < topicsPatience; waited += pause {
+		if !expected() {
+			n.topicsOverdue.Store(false)
 			return nil
+		}
+		if waited == time.Second {
+			n.config.Log.Info("the membership change waits until this node knows that it has its topics")
 		}
 		if err := pace.Sleep(ctx, pause); err != nil {
 			return err
 		}
 	}
+	n.config.Log.Warn("continuing the membership change although this node may lack its topics", "waited", topicsPatience)
+	n.topicsOverdue.Store(n.recoversTopics())
 	return nil
 }
 

@@ -31,3 +31,26 @@ func TestAChangeWaitsForAStateTransferFromTheStart(t *testing.T) {
 		}
 	})
 }
+
+// The log stands still while the end of the era waits, so a node whose patience has run out does not wait there again.
+func TestTheEndOfAnEraDoesNotRepeatAVainWait(t *testing.T) {
+	tier.Slow(t)
+	inBubble(t, func(t *testing.T) {
+		c := newThirds(t, 4)
+		c.withhold(wire.AskSnapshot, 0, 1, 2).Store(true)
+		c.begin()
+		c.outrun()
+		c.start(3)
+		c.makeBlocks(2, 0)
+		n := c.nodes[3]
+		for _, step := range []struct {
+			await func(context.Context) error
+			want  time.Duration
+		}{{n.AwaitTopics, topicsPatience}, {n.awaitTopicsAtEnd, 0}} {
+			began := time.Now()
+			if err := step.await(t.Context()); err != nil || time.Since(began) != step.want {
+				t.Errorf("%v after %v, want to go on after %v", err, time.Since(began), step.want)
+			}
+		}
+	})
+}

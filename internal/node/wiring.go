@@ -226,7 +226,7 @@ func (n *Node) unsealing() unseal.Config {
 			}
 			due := func() uint64 { return replica.BeaconsDue(n.quorum, height, n.Signer.Released()) }
 			// Other blocks are no news for the replica.
-			if height > 0 && height == n.head.EraEnd() && n.AwaitTopics(ctx) == nil && n.awaitOldOpenings(ctx) == nil && n.Beacons.Await(ctx, due) == nil {
+			if height > 0 && height == n.head.EraEnd() && n.awaitTopicsAtEnd(ctx) == nil && n.awaitOldOpenings(ctx) == nil && n.Beacons.Await(ctx, due) == nil {
 				_ = d.do(ctx, func() { d.replica.Unsealed(time.Now(), height) }) // an error means that the node is stopping
 			}
 		},
