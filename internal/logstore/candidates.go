@@ -51,7 +51,7 @@ func (r *Reader) visit(ctx context.Context, id batch.ValueID, first uint64, show
 				break
 			}
 			v, err := r.last.valueAt(r.conf.Store, at)
-			if err != nil && !errors.Is(err, store.ErrNotFound) { // that one is pruned
+			if err != nil && !errors.Is(err, store.ErrNotFound) && !r.Lacks(at.Block) { // that one is pruned
 				searched, unread = min(searched, at.Block-1), cmp.Or(unread, err)
 			}
 			if err == nil && v.ID == id && !show(at, v.Payload) {

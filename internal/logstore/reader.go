@@ -127,7 +127,7 @@ func (r *Reader) Block(height uint64) (*ledger.Block, error) {
 // [ErrNotFound] and [ErrPruned].
 func (r *Reader) Values(height uint64) ([]batch.Value, error) {
 	v, err := readValues(r.conf.Store, height)
-	return v, r.Missing(height, err)
+	return v, r.Missing(height, r.prunedOr(height, err))
 }
 
 // Scan visits those values of a block whose payloads are wanted, with the number of their batch and their index in the
@@ -189,6 +189,15 @@ func (r *Reader) Missing(height uint64, err error) error {
 	return GapError(gap)
 }
 
+// prunedOr returns [ErrPruned] in place of a corruption if the values of the block are gone anyway. Its header may be beyond
+// repair, and a reader of values must not wait for it.
+func (r *Reader) prunedOr(height uint64, err error) error {
+	if errors.Is(err, store.ErrCorrupt) && r.Lacks(height) {
+		return r.Missing(height, store.ErrNotFound)
+	}
+	return err
+}
+
 func (r *Reader) filling() bool { return r.conf.Filling != nil && r.conf.Filling() }
 
 // fillingError is a [GapError] that may not last, and so also an [ErrUnsure].
@@ -246,11 +255,11 @@ func (r *Reader) Describe(s *api.Status) {
 func (r *Reader) Prove(ctx context.Context, height, index uint64) (batch.Value, *proof.Proof, error) {
 	block, err := r.Block(height)
 	if err != nil {
-		return batch.Value{}, nil, err
+		return batch.Value{}, nil, r.prunedOr(height, err)
 	}
 	e, later, err := r.endorse(ctx, height)
 	if err != nil {
-		return batch.Value{}, nil, err
+		return batch.Value{}, nil, r.prunedOr(height, err)
 	}
 	digest, record, ok := recordAt(block, index)
 	if !ok {

@@ -7,6 +7,7 @@ import (
 
 	"abad/api"
 	"abad/internal/logstore"
+	"abad/store"
 )
 
 // pathPosition returns the position in a path, if the log has a value there.
@@ -20,6 +21,9 @@ func (s *Server) pathPosition(r *http.Request) (api.Position, error) {
 		return pos, problemf(http.StatusNotFound, "there is no block %d", pos.Block).withHint("the log currently has blocks 1 to %d", height)
 	}
 	b, err := s.source.Block(pos.Block)
+	if errors.Is(err, store.ErrCorrupt) { // the read of the value tells whether it is pruned anyway
+		return pos, nil
+	}
 	if err == nil && pos.Index >= b.Header.Values {
 		err = problemf(http.StatusNotFound, "block %d has %d values, counted from 0", pos.Block, b.Header.Values)
 	}

@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"bytes"
 	"context"
+	"errors"
 	"fmt"
 	"net/http"
 	"net/http/httptest"
@@ -19,7 +20,9 @@ import (
 	"abad/coin"
 	"abad/internal/server"
 	"abad/internal/server/apitest"
+	"abad/ledger"
 	"abad/proof"
+	"abad/store"
 )
 
 func TestByPosition(t *testing.T) {
@@ -139,6 +142,30 @@ func TestGoneNamesTheFirstBlock(t *testing.T) {
 		if w := s.call("GET", path, ""); w.Code != 410 || decode[api.Error](t, w.Body.Bytes()).First != 3 {
 			t.Errorf("%s: %d %s", path, w.Code, w.Body)
 		}
+	}
+}
+
+// corruptHeaders cannot read any header.
+type corruptHeaders struct{ *apitest.Log }
+
+func (corruptHeaders) Block(uint64) (*ledger.Block, error) {
+	return nil, errors.Join(store.ErrCorrupt, store.ErrDamaged)
+}
+
+func (c corruptHeaders) Prove(_ context.Context, height, _ uint64) (batch.Value, *proof.Proof, error) {
+	_, err := c.Values(height)
+	return batch.Value{}, nil, err
+}
+
+func TestPrunedValuesAreGoneDespiteACorruptHeader(t *testing.T) {
+	log := corruptHeaders{apitest.New()}
+	s := serve(t, func(c *server.Config) { c.Node = log })
+	for range 2 {
+		s.call("POST", "/v1/values", "v")
+	}
+	log.Prune(1)
+	for _, path := range []string{"/v1/log/1.0", "/v1/log/1.0/proof", "/v1/log?from=1"} {
+		s.want(s.call("GET", path, ""), 410, "the first available block is 2")
 	}
 }
 

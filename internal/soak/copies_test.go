@@ -19,6 +19,7 @@ import (
 const (
 	loneProofs    = "proofs by a copy that is alone"
 	prunedBeacons = "beacons of retired keys that were pruned before a copy got them"
+	lostHeaders   = "corrupt headers that the peers had pruned"
 	loneBeacons   = "beacons at a copy that is alone"
 )
 
@@ -26,12 +27,32 @@ const (
 func (t *trial) readHeaders(p *process) {
 	for height, end := uint64(1), t.end().Block; height < end; height++ {
 		t.try(fmt.Sprint("block ", height, " at ", p.name), func(ctx context.Context) error {
-			if err := t.workload.headerAt(ctx, p.target, height); !t.mayLackHeader(p, height, err) {
+			switch err := t.workload.headerAt(ctx, p.target, height); {
+			case hasCode(err, api.CodeCorrupt) && t.isBeyondRepair(ctx, p, height):
+				t.total[lostHeaders]++
+			case !t.mayLackHeader(p, height, err):
 				return err
 			}
 			return nil
 		})
 	}
+}
+
+// isBeyondRepair reports whether a node lists a block as corrupt, and its correct peers have pruned too much of it to replace it.
+func (t *trial) isBeyondRepair(ctx context.Context, p *process, block uint64) bool {
+	copies, hasBatches := 0, !inGap(ctx, p, block)
+	for _, peer := range t.with(plain, fragile) {
+		if _, err := peer.plain.Header(ctx, block); !t.mayLackHeader(peer, block, err) && !listsAsCorrupt(ctx, peer, block) {
+			copies, hasBatches = copies+1, hasBatches || !inGap(ctx, peer, block)
+		}
+	}
+	repairable := copies > (len(t.members)-1)/3 || copies > 0 && hasBatches
+	return !repairable && listsAsCorrupt(ctx, p, block)
+}
+
+func listsAsCorrupt(ctx context.Context, p *process, block uint64) bool {
+	s, _ := p.client.Status(ctx)
+	return s.Integrity != nil && slices.Contains(s.Integrity.Blocks, block)
 }
 
 // end is the end of the log as far as anybody has seen it.
