@@ -208,9 +208,9 @@ func (s *Store) recallFreed() error {
 	if done.Values >= pruned {
 		return nil
 	}
-	spared := sync.OnceValue(func() uint64 { return s.newestFileFrom(pruned) })
+	inUse := sync.OnceValue(func() []uint64 { return s.filesInUseFrom(pruned) })
 	for n := s.files.newest(); n > max(done.Files, 1); n-- {
-		if !isThere(s.dir, fileName(n-1)) && n <= spared() {
+		if !isThere(s.dir, fileName(n-1)) && n <= slices.Max(inUse()) && !slices.Contains(inUse(), n-1) {
 			done.Files = n
 		}
 	}
@@ -218,16 +218,16 @@ func (s *Store) recallFreed() error {
 	return nil
 }
 
-// newestFileFrom returns the newest batch file at the first block from a height on that names any. Pruning up to that height has
-// deleted only older ones. A block that was filled in names none.
-func (s *Store) newestFileFrom(height uint64) uint64 {
+// filesInUseFrom returns the batch files of the first block from a height on that names any. Pruning up to that height has deleted
+// neither these nor newer ones. A block that was filled in names none.
+func (s *Store) filesInUseFrom(height uint64) []uint64 {
 	for h := height; h <= s.Height(); h = s.skipped().after(h) {
 		got, _ := s.readAt(blockKey, h)
 		if inUse := decodeBlock(got.data).inUse; len(inUse) > 0 {
-			return slices.Max(inUse)
+			return inUse
 		}
 	}
-	return s.files.newest()
+	return []uint64{s.files.newest()}
 }
 
 // punch frees the whole pages of a batch.

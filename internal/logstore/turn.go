@@ -72,11 +72,14 @@ func (t *turn) await(ctx context.Context) (end func(), err error) {
 	return nil, err
 }
 
-// clients returns how many hold the turn or wait for it.
-func (t *turn) clients() int {
+// calls returns how many hold the turn or wait for it.
+func (t *turn) calls() (count int) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	return len(t.queues)
+	for _, q := range t.queues {
+		count += q.calls
+	}
+	return count
 }
 
 func (t *turn) join(client string) *queue {
