@@ -48,7 +48,7 @@ func (r *Reader) WaitBeacon(ctx context.Context, height uint64) error {
 }
 
 const (
-	// resignSpan is how many beacons all waiting clients share, so that each has its turn soon however many there are.
+	// resignSpan is how many beacons all waiting readers share, so that each has its turn soon however many there are.
 	resignSpan = 32
 	// resignPause is the time per beacon, and per request. That rate takes a third of what each peer spends on this node's requests.
 	resignPause = 8 * time.Millisecond
@@ -72,7 +72,7 @@ func (r *Reader) ResignBeacons(ctx context.Context, from, to uint64) map[uint64]
 		return nil
 	}
 	heights := []uint64{from}
-	for h, most := from+1, resignSpan/r.resigning.clients(); h <= to && len(heights) < most && isPruned(h); h++ {
+	for h, most := from+1, resignSpan/r.resigning.calls(); h <= to && len(heights) < most && isPruned(h); h++ {
 		heights = append(heights, h)
 	}
 	err = pace.Sleep(ctx, time.Duration(len(heights)+1)*resignPause)
