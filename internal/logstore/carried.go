@@ -83,6 +83,9 @@ func (r *Reader) noteEarly(height uint64) error {
 	raw, err := r.conf.Store.BlockNames(height)
 	if err == nil {
 		block, err = ReadBlock(r.conf.Store, height)
+		if errors.Is(err, store.ErrCorrupt) && r.Lacks(height) { // without the block's time, any of its names may be early
+			block, err = &ledger.Block{}, nil
+		}
 	}
 	if errors.Is(err, store.ErrNotFound) {
 		return nil
