@@ -199,3 +199,31 @@ func TestBackupHasTheGaps(t *testing.T) {
 		t.Errorf("corrupt: %v", corrupt)
 	}
 }
+
+// The batches of a skipped block can be here, for example while a node tries in vain to fill the blocks after it.
+func TestASkippedBlockHasNoValuesByChance(t *testing.T) {
+	s, err := store.Open(t.TempDir(), store.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer s.Close()
+	b := batch.NewBuilder([16]byte{})
+	b.Add(batch.Value{ID: batch.ValueID{1}, Payload: []byte("pay")})
+	digest := batch.Digest(b.Bytes())
+	block := ledger.Block{Header: ledger.BlockHeader{Version: ledger.BlockVersion, Epoch: 1, Values: 1}, Batches: []ledger.Taken{{Digest: digest, Total: 1}}}
+	block.Header.Root = ledger.MerkleRoot(block.Leaves())
+	err = errors.Join(SkipValues(s, 1, 1), s.Commit([]store.Block{{Height: 1, Record: block.Encode()}}, nil), s.PutBatch(digest, 0, b.Bytes()))
+	if err != nil {
+		t.Fatal(err)
+	}
+	r := &Reader{conf: ReaderConfig{Store: s}}
+	if values, err := r.Values(1); !errors.Is(err, ErrPruned) {
+		t.Errorf("%d values: %v", len(values), err)
+	}
+	if err := Filled(s, 1, 1); err != nil {
+		t.Fatal(err)
+	}
+	if values, err := r.Values(1); err != nil || len(values) != 1 {
+		t.Errorf("%d values after the block is filled in: %v", len(values), err)
+	}
+}

@@ -1,6 +1,7 @@
 package logstore
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -127,6 +128,11 @@ func (r *Reader) Block(height uint64) (*ledger.Block, error) {
 // [ErrNotFound] and [ErrPruned].
 func (r *Reader) Values(height uint64) ([]batch.Value, error) {
 	v, err := readValues(r.conf.Store, height)
+	if len(v) > 0 { // a block in a gap can have its batches by chance, but it gets no openings
+		if err := r.checkHeld(height); err != nil {
+			return nil, err
+		}
+	}
 	return v, r.Missing(height, r.prunedOr(height, err))
 }
 
@@ -179,9 +185,14 @@ func (r *Reader) Missing(height uint64, err error) error {
 	if !errors.Is(err, store.ErrNotFound) {
 		return err
 	}
+	return cmp.Or(r.checkHeld(height), notFound(err))
+}
+
+// checkHeld returns [ErrPruned] if the values of a block are pruned or skipped.
+func (r *Reader) checkHeld(height uint64) error {
 	gap, in := r.Lacking().Around(height)
 	if !in {
-		return notFound(err)
+		return nil
 	}
 	if skipped, _ := Skipped(r.conf.Store); r.filling() && skipped.Has(height) {
 		return fillingError(gap)
@@ -192,8 +203,8 @@ func (r *Reader) Missing(height uint64, err error) error {
 // prunedOr returns [ErrPruned] in place of a corruption if the values of the block are gone anyway. Its header may be beyond
 // repair, and a reader of values must not wait for it.
 func (r *Reader) prunedOr(height uint64, err error) error {
-	if errors.Is(err, store.ErrCorrupt) && r.Lacks(height) {
-		return r.Missing(height, store.ErrNotFound)
+	if errors.Is(err, store.ErrCorrupt) {
+		return cmp.Or(r.checkHeld(height), err)
 	}
 	return err
 }

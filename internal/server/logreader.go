@@ -152,6 +152,11 @@ func (r *logReader) walk(ctx context.Context, pos api.Position, with extras, vis
 				if u.State != api.SealedPending && r.leads(pos) {
 					free += time.Since(began)
 				}
+				if err == nil && u.State == api.SealedPending { // no opening will come for a block that only the cache has
+					if err = r.checkUnpruned(pos.Block); err != nil && pos != start {
+						return pos, nil
+					}
+				}
 				if err == nil && u.State == api.SealedPending && !with.pending {
 					err = pendingError{u.Name}
 				}
@@ -264,6 +269,14 @@ func recordType(payload []byte) string {
 		return api.RecordOutcome
 	}
 	return ""
+}
+
+// checkUnpruned returns the error of an old block without the cache.
+func (r *logReader) checkUnpruned(height uint64) (err error) {
+	if height < r.source.First() {
+		_, err = r.source.Values(height)
+	}
+	return err
 }
 
 // pastEnd reports whether a position is after the last value of its block. A reader there misses

@@ -71,14 +71,17 @@ func (t *trial) readLog(p *process) (log []client.Entry) {
 				page, err = p.plain.Page(ctx, from, 1000)
 				return unless(err, func(r request) { t.h.page(r, from, page, false) })
 			})
+			pending := slices.IndexFunc(page.Values, func(e client.Entry) bool { return e.Sealed == api.SealedPending })
 			switch {
 			case t.mayLack(p, from.Block, err):
 				from, afterGap = client.Position{Block: from.Block + 1}, true
 				return nil
 			case err != nil:
 				return err
-			case page.Next == from || slices.ContainsFunc(page.Values, func(e client.Entry) bool { return e.Sealed == api.SealedPending }):
-				return fmt.Errorf("it has block %d, and not all openings or not %s", page.Height, end)
+			case page.Next == from:
+				return fmt.Errorf("it has block %d, and not %s", page.Height, end)
+			case pending >= 0:
+				return fmt.Errorf("it lacks the opening of %s", page.Values[pending].Position())
 			case afterGap && len(page.Values) > 0:
 				if err := t.streamBegins(ctx, p, page.Values[0]); err != nil {
 					return err
