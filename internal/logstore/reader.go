@@ -268,9 +268,12 @@ func (r *Reader) Prove(ctx context.Context, height, index uint64) (batch.Value, 
 	if err != nil {
 		return batch.Value{}, nil, r.prunedOr(height, err)
 	}
+	if err := r.checkHeld(height); err != nil {
+		return batch.Value{}, nil, err
+	}
 	e, later, err := r.endorse(ctx, height)
 	if err != nil {
-		return batch.Value{}, nil, r.prunedOr(height, err)
+		return batch.Value{}, nil, err
 	}
 	digest, record, ok := recordAt(block, index)
 	if !ok {

@@ -5,6 +5,7 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
+	"time"
 
 	"abad/api"
 	"abad/batch"
@@ -140,12 +141,13 @@ func (r *Reader) TryUnseal(height uint64, v batch.Value) (Unsealed, error) {
 	return Unsealed{State: api.SealedGarbled, Opening: o.Signature}, nil
 }
 
-// Unseal opens the values of a block, and waits for their openings. It returns nil if none is sealed.
+// Unseal opens the values of a block, and waits for their openings. It returns nil if none is sealed, and [ErrPruned] if the
+// block is pruned first.
 func (r *Reader) Unseal(ctx context.Context, height uint64, values []batch.Value) (list []Unsealed, err error) {
 	for i, v := range values {
 		u, err := r.TryUnseal(height, v)
 		if err == nil && u.State == api.SealedPending {
-			if err = r.WaitOpening(ctx, u.Name); err == nil {
+			if err = r.waitWhileHeld(ctx, height, u.Name); err == nil {
 				u, err = r.TryUnseal(height, v)
 			}
 		}
@@ -160,4 +162,19 @@ func (r *Reader) Unseal(ctx context.Context, height uint64, values []batch.Value
 		}
 	}
 	return list, nil
+}
+
+// waitWhileHeld waits for an opening until its block is pruned, because nobody fetches it after that.
+func (r *Reader) waitWhileHeld(ctx context.Context, height uint64, name OpeningName) error {
+	const recheck = 5 * time.Second // pruning wakes no reader
+	for {
+		soon, cancel := context.WithTimeout(ctx, recheck)
+		err := r.WaitOpening(soon, name)
+		if cancel(); ctx.Err() != nil || !errors.Is(err, context.DeadlineExceeded) {
+			return err
+		}
+		if err := r.checkHeld(height); err != nil {
+			return err
+		}
+	}
 }

@@ -44,7 +44,6 @@ func TestUnsealEndsWhenItsBlockIsPruned(t *testing.T) {
 			if err := errors.Join(SetPruned(s, 1), s.DropBatches(1)); err != nil {
 				t.Error(err)
 			}
-			changed.Signal()
 		})
 		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 		defer cancel()

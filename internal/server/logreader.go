@@ -139,7 +139,7 @@ func (r *logReader) walk(ctx context.Context, pos api.Position, with extras, vis
 		if err != nil {
 			return pos, err
 		}
-		for ; pos.Index < uint64(len(values)); pos.Index++ {
+		for checked := false; pos.Index < uint64(len(values)); pos.Index++ {
 			v := values[pos.Index]
 			kind := recordType(v.Payload)
 			if kind != "" && !with.records {
@@ -152,7 +152,8 @@ func (r *logReader) walk(ctx context.Context, pos api.Position, with extras, vis
 				if u.State != api.SealedPending && r.leads(pos) {
 					free += time.Since(began)
 				}
-				if err == nil && u.State == api.SealedPending { // no opening will come for a block that only the cache has
+				if err == nil && u.State == api.SealedPending && !checked { // no opening will come for a block that only the cache has
+					checked = true
 					if err = r.checkUnpruned(pos.Block); err != nil && pos != start {
 						return pos, nil
 					}
