@@ -79,12 +79,12 @@ func (s *Store) CommitCertified(blocks []Block, certificates []Certificate) erro
 }
 
 func (s *Store) blockWrites(blocks []Block) (all []*write, err error) {
-	next, skipped := s.height.Load()+1, s.skipped()
+	next, skipped, moved := s.height.Load()+1, s.skipped(), moves{}
 	for _, b := range blocks {
 		if b.Height != next && (!b.AfterGap || b.Height < next || b.Height >= maxHeight) {
 			return nil, fmt.Errorf("%w: put block %d where %d is next", ErrHeight, b.Height, next)
 		}
-		w, err := s.blockWrite(b)
+		w, err := s.blockWrite(b, moved)
 		if err != nil {
 			return nil, err
 		}
@@ -101,7 +101,7 @@ func (s *Store) blockWrites(blocks []Block) (all []*write, err error) {
 	return all, nil
 }
 
-func (s *Store) blockWrite(b Block) (*write, error) {
+func (s *Store) blockWrite(b Block, moved moves) (*write, error) {
 	if len(b.Record) > MaxRecord {
 		return nil, tooLarge(len(b.Record))
 	}
@@ -114,7 +114,7 @@ func (s *Store) blockWrite(b Block) (*write, error) {
 	for _, d := range b.Gone {
 		w.set(takenOf(d), nil)
 	}
-	gone := s.take(w, b)
+	gone := s.take(w, b, moved)
 	if len(gone) > MaxTaken {
 		return nil, fmt.Errorf("%w: block %d takes %d pending batches, at most %d", ErrTooLarge, b.Height, len(gone), MaxTaken)
 	}
@@ -143,11 +143,25 @@ func (s *Store) copyRepeated(b Block) error {
 	return nil
 }
 
+// moves has the batches that the blocks of one call take. A batch moves only once, so later blocks get a copy of its bytes, which
+// are nil until then.
+type moves map[bft.Hash][]byte
+
 // take adds to w that a block takes its pending batches, and returns these.
-func (s *Store) take(w *write, b Block) []*pending {
+func (s *Store) take(w *write, b Block, moved moves) []*pending {
 	gone := s.held.release(w, b.Taken)
 	for _, p := range gone {
-		w.set(batchOf(moveKey, b.Height, p.Digest), nil)
+		data, again := moved[p.Digest]
+		if !again {
+			moved[p.Digest] = nil
+			w.set(batchOf(moveKey, b.Height, p.Digest), nil)
+			continue
+		}
+		if data == nil && s.awaitPut(p) == nil {
+			data, _ = s.Batch(p.Digest) // one that cannot be read is left to repair
+			moved[p.Digest] = data
+		}
+		w.set(batchOf(valueKey, b.Height, p.Digest), data)
 	}
 	return gone
 }

@@ -111,6 +111,7 @@ func (s *Store) Fill(blocks []Block, certificates []Certificate) error {
 	defer s.committing.Unlock()
 	w, left := &write{fold: true}, gaps(s.Gaps()) // a gap must not close before the files have its blocks
 	var taken []*pending
+	moved := moves{}
 	for _, b := range blocks {
 		switch {
 		case b.Height == 0 || b.Height > s.Height():
@@ -131,7 +132,7 @@ func (s *Store) Fill(blocks []Block, certificates []Certificate) error {
 		if b.Height > s.nameless.Load() && (isNew || b.Names != nil) {
 			w.set(numberKey(namesKey, b.Height), b.Names)
 		}
-		taken = append(taken, s.take(w, b)...)
+		taken = append(taken, s.take(w, b, moved)...)
 	}
 	for _, c := range certificates {
 		if _, missing := left.around(c.Height); missing || c.Height == 0 || c.Height > s.Height() {
