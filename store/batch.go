@@ -129,10 +129,16 @@ func (h *held) reserve(p Pending) (*pending, bool) {
 	return e, true
 }
 
+// has reports whether a batch is pending or queued. It waits until a put knows whether it has anything to write.
 func (h *held) has(digest bft.Hash) bool {
 	h.mu.Lock()
-	defer h.mu.Unlock()
-	return h.pending[digest] != nil
+	p := h.pending[digest]
+	h.mu.Unlock()
+	if p == nil {
+		return false
+	}
+	<-p.queued
+	return p.put != nil
 }
 
 func (h *held) keep(p *pending) {

@@ -42,6 +42,10 @@ func (s *Store) Commit(blocks []Block, records []Record) error {
 		s.committing.Lock()
 		defer s.committing.Unlock()
 	}
+	blocks, err := untilLastRun(blocks, s.commitRun)
+	if err != nil {
+		return err
+	}
 	all, err := s.blockWrites(blocks)
 	if err != nil {
 		return err
@@ -55,10 +59,14 @@ func (s *Store) Commit(blocks []Block, records []Record) error {
 	return nil
 }
 
-// CommitCertified is [Store.Commit] and then [Store.PutCertificates], all or nothing.
+// CommitCertified is [Store.Commit] and then [Store.PutCertificates]. It is all or nothing, unless blocks share a batch.
 func (s *Store) CommitCertified(blocks []Block, certificates []Certificate) error {
 	s.committing.Lock()
 	defer s.committing.Unlock()
+	blocks, err := untilLastRun(blocks, s.commitRun)
+	if err != nil {
+		return err
+	}
 	all, err := s.blockWrites(blocks)
 	if err != nil {
 		return err
@@ -79,12 +87,12 @@ func (s *Store) CommitCertified(blocks []Block, certificates []Certificate) erro
 }
 
 func (s *Store) blockWrites(blocks []Block) (all []*write, err error) {
-	next, skipped, moved := s.height.Load()+1, s.skipped(), moves{}
+	next, skipped := s.height.Load()+1, s.skipped()
 	for _, b := range blocks {
 		if b.Height != next && (!b.AfterGap || b.Height < next || b.Height >= maxHeight) {
 			return nil, fmt.Errorf("%w: put block %d where %d is next", ErrHeight, b.Height, next)
 		}
-		w, err := s.blockWrite(b, moved)
+		w, err := s.blockWrite(b)
 		if err != nil {
 			return nil, err
 		}
@@ -101,7 +109,7 @@ func (s *Store) blockWrites(blocks []Block) (all []*write, err error) {
 	return all, nil
 }
 
-func (s *Store) blockWrite(b Block, moved moves) (*write, error) {
+func (s *Store) blockWrite(b Block) (*write, error) {
 	if len(b.Record) > MaxRecord {
 		return nil, tooLarge(len(b.Record))
 	}
@@ -114,7 +122,7 @@ func (s *Store) blockWrite(b Block, moved moves) (*write, error) {
 	for _, d := range b.Gone {
 		w.set(takenOf(d), nil)
 	}
-	gone := s.take(w, b, moved)
+	gone := s.take(w, b)
 	if len(gone) > MaxTaken {
 		return nil, fmt.Errorf("%w: block %d takes %d pending batches, at most %d", ErrTooLarge, b.Height, len(gone), MaxTaken)
 	}
@@ -122,46 +130,11 @@ func (s *Store) blockWrite(b Block, moved moves) (*write, error) {
 	return w, nil
 }
 
-// copyRepeated makes a pending copy of each batch that a block shares with another one, which may be pruned first. A batch
-// that cannot be read is left to repair.
-func (s *Store) copyRepeated(b Block) error {
-	for _, d := range b.Taken {
-		if s.held.has(d) {
-			continue
-		}
-		if there, err := s.presence(d); err != nil || there.height == b.Height {
-			continue
-		}
-		data, err := s.Batch(d)
-		if err != nil {
-			continue
-		}
-		if err := s.queueBatch(d, 0, data, s.queueReserved)(); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// moves has the batches that the blocks of one call take. A batch moves only once, so later blocks get a copy of its bytes, which
-// are nil until then.
-type moves map[bft.Hash][]byte
-
 // take adds to w that a block takes its pending batches, and returns these.
-func (s *Store) take(w *write, b Block, moved moves) []*pending {
+func (s *Store) take(w *write, b Block) []*pending {
 	gone := s.held.release(w, b.Taken)
 	for _, p := range gone {
-		data, again := moved[p.Digest]
-		if !again {
-			moved[p.Digest] = nil
-			w.set(batchOf(moveKey, b.Height, p.Digest), nil)
-			continue
-		}
-		if data == nil && s.awaitPut(p) == nil {
-			data, _ = s.Batch(p.Digest) // one that cannot be read is left to repair
-			moved[p.Digest] = data
-		}
-		w.set(batchOf(valueKey, b.Height, p.Digest), data)
+		w.set(batchOf(moveKey, b.Height, p.Digest), nil)
 	}
 	return gone
 }

@@ -103,15 +103,22 @@ func (s *Store) FirstBlock() uint64 {
 	return first
 }
 
-// Fill stores blocks below the last one, with certificates for some of them, all or nothing. A block that is already here only gets
-// its names, unless they are nil, and the pending batches in Taken. The batches in Gone are listed as the block's, and stay as
-// they are. Blocks that [Store.DropBlocks] has dropped are left out. The error can be [ErrHeight].
+// Fill stores blocks below the last one, with certificates for some of them, all or nothing unless they share a batch. A block that is
+// already here only gets its names, unless they are nil, and the pending batches in Taken. The batches in Gone are listed as the
+// block's, and stay as they are. Blocks that [Store.DropBlocks] has dropped are left out. The error can be [ErrHeight].
 func (s *Store) Fill(blocks []Block, certificates []Certificate) error {
 	s.committing.Lock()
 	defer s.committing.Unlock()
+	blocks, err := untilLastRun(blocks, func(run []Block) error { return s.fillRun(run, nil) })
+	if err != nil {
+		return err
+	}
+	return s.fillRun(blocks, certificates)
+}
+
+func (s *Store) fillRun(blocks []Block, certificates []Certificate) error {
 	w, left := &write{fold: true}, gaps(s.Gaps()) // a gap must not close before the files have its blocks
 	var taken []*pending
-	moved := moves{}
 	for _, b := range blocks {
 		switch {
 		case b.Height == 0 || b.Height > s.Height():
@@ -132,7 +139,7 @@ func (s *Store) Fill(blocks []Block, certificates []Certificate) error {
 		if b.Height > s.nameless.Load() && (isNew || b.Names != nil) {
 			w.set(numberKey(namesKey, b.Height), b.Names)
 		}
-		taken = append(taken, s.take(w, b, moved)...)
+		taken = append(taken, s.take(w, b)...)
 	}
 	for _, c := range certificates {
 		if _, missing := left.around(c.Height); missing || c.Height == 0 || c.Height > s.Height() {

@@ -3,6 +3,10 @@ package store
 import (
 	"bytes"
 	"fmt"
+	"runtime"
+	"runtime/debug"
+	"sync"
+	"sync/atomic"
 	"testing"
 
 	"abad/batch"
@@ -43,5 +47,55 @@ func TestBlocksOfOneCallThatShareABatch(t *testing.T) {
 				})
 			}
 		}
+	}
+}
+
+func blockWith(height uint64, d bft.Hash) []Block {
+	return []Block{{Height: height, Record: []byte("block"), Taken: []bft.Hash{d}}}
+}
+
+// A put reserves its batch before it finds out that an old block has it. A commit must not take that for a pending batch.
+func TestARepeatedBatchIsCopiedWhileItIsPutAgain(t *testing.T) {
+	s := open(t, t.TempDir(), Options{unsynced: true})
+	d, data := payload(1, 100)
+	must(t, s.PutBatch(d, 0, data), s.Commit(blockWith(1, d), nil))
+	var putting sync.WaitGroup
+	var stop atomic.Bool
+	putting.Go(func() {
+		for !stop.Load() {
+			_ = s.PutBatch(d, 1, data)
+		}
+	})
+	var err error
+	for own := true; own && err == nil && s.Height() < 500; {
+		err = s.Commit(blockWith(s.Height()+1, d), nil)
+		_, missing := s.storedAt(s.Height(), d)
+		own = missing == nil
+	}
+	stop.Store(true)
+	putting.Wait()
+	must(t, err, s.DropBatches(s.Height()-1))
+	if got, err := s.TakenBatch(s.Height(), d); !bytes.Equal(got, data) {
+		t.Fatalf("block %d, with those before it pruned: %v", s.Height(), err)
+	}
+}
+
+// A repeated batch adds no values to its block, so a node fills in 256 such blocks at once.
+func TestFillOfARepeatedBatchNeedsLittleMemory(t *testing.T) {
+	const count, size = 64, 1 << 20
+	s := open(t, t.TempDir(), Options{unsynced: true})
+	d, data := payload(1, size)
+	must(t, s.Commit([]Block{{Height: count + 1, Record: []byte("after the gap"), AfterGap: true}}, nil), s.PutBatch(d, 0, data))
+	var blocks []Block
+	for h := uint64(count); h > 0; h-- {
+		blocks = append(blocks, blockWith(h, d)...)
+	}
+	defer debug.SetGCPercent(debug.SetGCPercent(1)) // so that garbage does not count
+	var before, after runtime.MemStats
+	runtime.ReadMemStats(&before)
+	must(t, s.Fill(blocks, nil))
+	runtime.ReadMemStats(&after)
+	if grown := (int64(after.HeapSys) - int64(before.HeapSys)) >> 20; grown > count/2 {
+		t.Fatalf("the heap grew by %d MiB for one batch of 1 MiB in %d blocks", grown, count)
 	}
 }

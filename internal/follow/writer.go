@@ -32,10 +32,11 @@ type writer struct {
 	certificates []store.Certificate
 	stored       []func() error // wait for the batches
 	size         int            // of these, in bytes
+	taken        map[bft.Hash]bool
 }
 
 func (f *Follower) newWriter(offer []logsync.Block, commit func([]store.Block, []store.Certificate) error) *writer {
-	return &writer{store: f.store, commit: commit, changed: &f.changed, offer: offer}
+	return &writer{store: f.store, commit: commit, changed: &f.changed, offer: offer, taken: map[bft.Hash]bool{}}
 }
 
 // readValues reads the batches of a block, and returns the names of the values that it took. checked is false if the copy lacks
@@ -67,7 +68,16 @@ func (w *writer) readValues(from *logsync.Stream, b logsync.Block, skips *logsto
 
 // add adds a block. names is nil if it comes without its values.
 func (w *writer) add(b logsync.Block, names []batch.Name) error {
-	w.blocks = append(w.blocks, store.Block{Height: b.Height(), Record: b.Encode(), Names: logstore.JoinNames(names), Taken: logstore.Digests(b.Block)})
+	block := store.Block{Height: b.Height(), Record: b.Encode(), Names: logstore.JoinNames(names), Taken: logstore.Digests(b.Block)}
+	if slices.ContainsFunc(block.Taken, func(d bft.Hash) bool { return w.taken[d] }) { // or the write would not be all or nothing
+		if err := w.flush(); err != nil {
+			return err
+		}
+	}
+	for _, d := range block.Taken {
+		w.taken[d] = true
+	}
+	w.blocks = append(w.blocks, block)
 	if !b.Certificate.IsZero() {
 		w.certificates = append(w.certificates, store.Certificate{Height: b.Height(), Data: b.Certificate.Encode()})
 	}
@@ -98,6 +108,7 @@ func (w *writer) flush() error {
 	}
 	w.changed.Signal()
 	w.blocks, w.certificates, w.stored, w.size = nil, nil, nil, 0
+	clear(w.taken)
 	for _, height := range continuing {
 		if err := logstore.DropBridge(w.store, height); err != nil {
 			return err
