@@ -16,6 +16,7 @@ import (
 	"abad/coin"
 	"abad/ledger"
 	"abad/proof"
+	"abad/seal"
 	"abad/store"
 )
 
@@ -28,6 +29,7 @@ type history struct {
 	signer  *coin.Key // of the present era
 	last    ledger.BlockHeader
 	answers bool // the nodes do
+	seals   bool // its values
 }
 
 // certifiedEvery is the longest distance between two certificates of a log.
@@ -68,7 +70,11 @@ func (h *history) grow(count int, next bft.Hash) {
 	var stored func() error
 	for i := 1; i <= count; i++ {
 		values := batch.NewBuilder([16]byte{})
-		values.Add(batch.Value{ID: batch.ValueID{1}, Payload: fmt.Append(nil, h.last.Epoch)})
+		v := batch.Value{ID: batch.ValueID{1}, Payload: fmt.Append(nil, h.last.Epoch)}
+		if h.seals {
+			v.Payload = seal.New(h.keys.Present, v.ID, v.Payload)
+		}
+		values.Add(v)
 		data := values.Bytes()
 		stored = h.store.QueueBatch(batch.Digest(data), 0, data)
 		b := ledger.Block{Batches: []ledger.Taken{{Digest: batch.Digest(data), Total: 1}}}

@@ -17,6 +17,7 @@ import (
 	"abad/internal/pace"
 	"abad/internal/testnet"
 	"abad/ledger"
+	"abad/seal"
 	"abad/store"
 )
 
@@ -201,14 +202,14 @@ func TestBackupHasTheGaps(t *testing.T) {
 }
 
 // The batches of a skipped block can be here, for example while a node tries in vain to fill the blocks after it.
-func TestASkippedBlockHasNoValuesByChance(t *testing.T) {
+func TestASkippedBlockHasNoSealedValuesByChance(t *testing.T) {
 	s, err := store.Open(t.TempDir(), store.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer s.Close()
 	b := batch.NewBuilder([16]byte{})
-	b.Add(batch.Value{ID: batch.ValueID{1}, Payload: []byte("pay")})
+	b.Add(batch.Value{ID: batch.ValueID{1}, Payload: seal.New(generatorKey(t), batch.ValueID{1}, []byte("bid"))})
 	digest := batch.Digest(b.Bytes())
 	block := ledger.Block{Header: ledger.BlockHeader{Version: ledger.BlockVersion, Epoch: 1, Values: 1}, Batches: []ledger.Taken{{Digest: digest, Total: 1}}}
 	block.Header.Root = ledger.MerkleRoot(block.Leaves())

@@ -6,9 +6,12 @@ import (
 )
 
 // The check of a position opens the value of its proof, and a skipped block gets no openings.
-func TestASkippedBlockHasNoProofsByChance(t *testing.T) {
+func TestASkippedBlockHasNoProofsOfSealedValues(t *testing.T) {
 	h := newHistory(t)
-	h.grow(certifiedEvery, [32]byte{})
+	h.grow(certifiedEvery-1, [32]byte{})
+	h.seals = true
+	h.grow(1, [32]byte{})
+	h.answers = true
 	h.must(SkipValues(h.store, certifiedEvery, certifiedEvery))
 	r := h.reader()
 	if _, err := r.Values(certifiedEvery); !errors.Is(err, ErrPruned) {

@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
+	"slices"
 	"sync/atomic"
 
 	"abad/api"
@@ -18,6 +19,7 @@ import (
 	"abad/internal/idindex"
 	"abad/ledger"
 	"abad/proof"
+	"abad/seal"
 	"abad/store"
 )
 
@@ -128,13 +130,15 @@ func (r *Reader) Block(height uint64) (*ledger.Block, error) {
 // [ErrNotFound] and [ErrPruned].
 func (r *Reader) Values(height uint64) ([]batch.Value, error) {
 	v, err := readValues(r.conf.Store, height)
-	if len(v) > 0 { // a block in a gap can have its batches by chance, but it gets no openings
+	if slices.ContainsFunc(v, isSealed) { // a block in a gap can have its batches already, but it gets no openings
 		if err := r.checkHeld(height); err != nil {
 			return nil, err
 		}
 	}
 	return v, r.Missing(height, r.prunedOr(height, err))
 }
+
+func isSealed(v batch.Value) bool { return seal.Is(v.Payload) }
 
 // Scan visits those values of a block whose payloads are wanted, with the number of their batch and their index in the
 // block. It is for what few blocks have: it skips batches that are known to be plain, and a quick look at the others is much
@@ -268,12 +272,9 @@ func (r *Reader) Prove(ctx context.Context, height, index uint64) (batch.Value, 
 	if err != nil {
 		return batch.Value{}, nil, r.prunedOr(height, err)
 	}
-	if err := r.checkHeld(height); err != nil {
-		return batch.Value{}, nil, err
-	}
 	e, later, err := r.endorse(ctx, height)
 	if err != nil {
-		return batch.Value{}, nil, err
+		return batch.Value{}, nil, r.prunedOr(height, err)
 	}
 	digest, record, ok := recordAt(block, index)
 	if !ok {
@@ -284,6 +285,11 @@ func (r *Reader) Prove(ctx context.Context, height, index uint64) (batch.Value, 
 	data, err := ReadTaken(r.conf.Store, height, digest)
 	if err != nil {
 		return batch.Value{}, nil, r.Missing(height, err)
+	}
+	if isSealed(batch.At(data, record)) { // see [Reader.Values]
+		if err := r.checkHeld(height); err != nil {
+			return batch.Value{}, nil, err
+		}
 	}
 	p, err := proof.New(block, e.Certificate, data, record)
 	p.Headers, p.Links, p.Key, p.Endorsement = e.Headers, e.Links, e.key.Bytes(), later

@@ -119,6 +119,9 @@ func (t *trial) checkCopies(r *rand.Rand) map[*process][]client.Entry {
 			}
 			t.try(fmt.Sprint("proof of ", e.Position(), " at ", p.name), func(ctx context.Context) error {
 				err := t.workload.proveAt(ctx, p.target, e.ID)
+				if t.mayLack(p, e.Block, err) && inGap(ctx, p, e.Block) { // it happens to have the batches, but has no index there
+					_, err = p.plain.ProofAt(ctx, e.Position())
+				}
 				if !p.prunes() || !t.mayLack(p, e.Block, err) {
 					return err
 				}
