@@ -42,6 +42,9 @@ func (s *Store) Commit(blocks []Block, records []Record) error {
 		s.committing.Lock()
 		defer s.committing.Unlock()
 	}
+	if err := s.checkHeights(blocks, nil); err != nil {
+		return err
+	}
 	blocks, err := untilLastRun(blocks, s.commitRun)
 	if err != nil {
 		return err
@@ -63,6 +66,9 @@ func (s *Store) Commit(blocks []Block, records []Record) error {
 func (s *Store) CommitCertified(blocks []Block, certificates []Certificate) error {
 	s.committing.Lock()
 	defer s.committing.Unlock()
+	if err := s.checkHeights(blocks, certificates); err != nil {
+		return err
+	}
 	blocks, err := untilLastRun(blocks, s.commitRun)
 	if err != nil {
 		return err
@@ -72,9 +78,6 @@ func (s *Store) CommitCertified(blocks []Block, certificates []Certificate) erro
 		return err
 	}
 	for _, c := range certificates {
-		if !s.canCertify(c.Height) && !slices.ContainsFunc(blocks, func(b Block) bool { return b.Height == c.Height }) {
-			return fmt.Errorf("%w: a certificate for block %d, which is not here", ErrHeight, c.Height)
-		}
 		all = append(all, certificateWrite(c))
 	}
 	for _, w := range all[min(1, len(all)):] {
@@ -86,12 +89,26 @@ func (s *Store) CommitCertified(blocks []Block, certificates []Certificate) erro
 	return nil
 }
 
+// checkHeights comes before the first write, because blocks that share a batch take several.
+func (s *Store) checkHeights(blocks []Block, certificates []Certificate) error {
+	next := s.height.Load() + 1
+	for _, b := range blocks {
+		if b.Height != next && (!b.AfterGap || b.Height < next || b.Height >= maxHeight) {
+			return fmt.Errorf("%w: put block %d where %d is next", ErrHeight, b.Height, next)
+		}
+		next = b.Height + 1
+	}
+	for _, c := range certificates {
+		if !s.canCertify(c.Height) && !slices.ContainsFunc(blocks, func(b Block) bool { return b.Height == c.Height }) {
+			return fmt.Errorf("%w: a certificate for block %d, which is not here", ErrHeight, c.Height)
+		}
+	}
+	return nil
+}
+
 func (s *Store) blockWrites(blocks []Block) (all []*write, err error) {
 	next, skipped := s.height.Load()+1, s.skipped()
 	for _, b := range blocks {
-		if b.Height != next && (!b.AfterGap || b.Height < next || b.Height >= maxHeight) {
-			return nil, fmt.Errorf("%w: put block %d where %d is next", ErrHeight, b.Height, next)
-		}
 		w, err := s.blockWrite(b)
 		if err != nil {
 			return nil, err

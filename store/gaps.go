@@ -109,6 +109,11 @@ func (s *Store) FirstBlock() uint64 {
 func (s *Store) Fill(blocks []Block, certificates []Certificate) error {
 	s.committing.Lock()
 	defer s.committing.Unlock()
+	for _, b := range blocks {
+		if b.Height == 0 || b.Height > s.Height() {
+			return fmt.Errorf("%w: fill in block %d of %d", ErrHeight, b.Height, s.Height())
+		}
+	}
 	blocks, err := untilLastRun(blocks, func(run []Block) error { return s.fillRun(run, nil) })
 	if err != nil {
 		return err
@@ -121,8 +126,6 @@ func (s *Store) fillRun(blocks []Block, certificates []Certificate) error {
 	var taken []*pending
 	for _, b := range blocks {
 		switch {
-		case b.Height == 0 || b.Height > s.Height():
-			return fmt.Errorf("%w: fill in block %d of %d", ErrHeight, b.Height, s.Height())
 		case len(b.Record) > MaxRecord:
 			return tooLarge(len(b.Record))
 		case b.Height <= s.headless.Load():

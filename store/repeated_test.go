@@ -2,9 +2,11 @@ package store
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
 	"runtime"
 	"runtime/debug"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -98,4 +100,19 @@ func TestFillOfARepeatedBatchNeedsLittleMemory(t *testing.T) {
 	if grown := (int64(after.HeapSys) - int64(before.HeapSys)) >> 20; grown > count/2 {
 		t.Fatalf("the heap grew by %d MiB for one batch of 1 MiB in %d blocks", grown, count)
 	}
+}
+
+func TestARefusedCallWritesNoneOfTheBlocksThatShareABatch(t *testing.T) {
+	s := open(t, t.TempDir(), Options{unsynced: true})
+	d := putBatch(t, s, 1, 100)
+	check := func(call string, err error) {
+		t.Helper()
+		if !errors.Is(err, ErrHeight) || s.HasBlock(1) {
+			t.Fatalf("%s returns %v, and block 1 is stored: %v", call, err, s.HasBlock(1))
+		}
+	}
+	check("Commit", s.Commit(slices.Concat(blockWith(1, d), blockWith(3, d)), nil))
+	check("CommitCertified", s.CommitCertified(slices.Concat(blockWith(1, d), blockWith(2, d)), []Certificate{{3, []byte("too high")}}))
+	must(t, s.Commit([]Block{{Height: 9, Record: []byte("after the gap"), AfterGap: true}}, nil))
+	check("Fill", s.Fill(slices.Concat(blockWith(1, d), blockWith(10, d)), nil))
 }

@@ -59,6 +59,16 @@ func TestAnUncheckedOldBlockHasNoValues(t *testing.T) {
 	if values, err := f.Values(2); !errors.Is(err, logstore.ErrPruned) {
 		t.Errorf("block 2 has %d unchecked values: %v", len(values), err)
 	}
+	if _, _, err := f.Prove(t.Context(), 2, 0); !errors.Is(err, logstore.ErrPruned) {
+		t.Errorf("the proof of an unchecked value: %v", err)
+	}
+	if _, err := f.ProveIndex(2); !errors.Is(err, logstore.ErrPruned) {
+		t.Errorf("the proof of unchecked indexes: %v", err)
+	}
+	err = f.Scan(2, func(bft.Hash) bool { return false }, func([]byte) bool { return true }, func(int, uint64, batch.Value) error { return nil })
+	if !errors.Is(err, logstore.ErrPruned) {
+		t.Errorf("a scan of unchecked values: %v", err)
+	}
 	url, stop := apitest.Serve(t, server.Config{Follower: f})
 	defer stop()
 	for e, err := range connect(t, url).Log(t.Context(), client.Position{Block: 2}) {

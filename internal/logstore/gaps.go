@@ -12,6 +12,7 @@ import (
 	"weak"
 
 	"abad/internal/codec"
+	"abad/ledger"
 	"abad/store"
 )
 
@@ -200,14 +201,18 @@ func FindGaps(s *store.Store, dir string) error {
 func firstWithBatches(s *store.Store, from, end uint64) uint64 {
 	for ; from < end; from++ {
 		b, err := ReadBlock(s, from)
-		if err != nil || b.Header.Values > 0 {
+		if err != nil || b.Header.Values > 0 || !hasBatches(s, b) {
 			return from
-		}
-		for _, t := range b.Batches {
-			if has, _ := s.HasBatch(t.Digest); !has {
-				return from
-			}
 		}
 	}
 	return end
+}
+
+func hasBatches(s *store.Store, b *ledger.Block) bool {
+	for _, t := range b.Batches {
+		if has, _ := s.HasBatch(t.Digest); !has {
+			return false
+		}
+	}
+	return true
 }

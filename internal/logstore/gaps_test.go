@@ -192,7 +192,11 @@ func TestBackupHasTheGaps(t *testing.T) {
 	b, _ := valueAt(t, s, 2, true)
 	must(t, s.Fill([]store.Block{b}, nil), Filled(s, 2, 2))
 	for height, want := range map[uint64]error{1: nil, 2: nil, 3: store.ErrNotFound, 4: ErrPruned, 1000: nil} {
-		if _, err := readValues(s, height); !errors.Is(err, want) {
+		block, err := ReadBlock(s, height)
+		if err == nil {
+			_, err = readValues(s, block)
+		}
+		if !errors.Is(err, want) {
 			t.Errorf("block %d: %v", height, err)
 		}
 	}

@@ -180,14 +180,10 @@ func ReadCertificate(s *store.Store, height uint64) (ledger.Certificate, error) 
 }
 
 // readValues gives a block's values in order, without what it skipped.
-func readValues(s *store.Store, height uint64) ([]batch.Value, error) {
-	block, err := ReadBlock(s, height)
-	if err != nil {
-		return nil, err
-	}
+func readValues(s *store.Store, block *ledger.Block) ([]batch.Value, error) {
 	values := make([]batch.Value, 0, block.Header.Values)
 	for _, t := range block.Batches {
-		data, err := ReadTaken(s, height, t.Digest)
+		data, err := ReadTaken(s, block.Header.Epoch, t.Digest)
 		if err != nil {
 			return nil, err
 		}

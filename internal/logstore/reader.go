@@ -126,10 +126,27 @@ func (r *Reader) Block(height uint64) (*ledger.Block, error) {
 	return b, notFound(err)
 }
 
+// checkedBlock returns a block for a reader of its values. In a gap, nothing has confirmed what an [ledger.Block.Unproved] one skipped.
+func (r *Reader) checkedBlock(height uint64) (*ledger.Block, error) {
+	if b, err := r.Block(height); err != nil || !b.Unproved() {
+		return b, err
+	}
+	if err := r.checkHeld(height); err != nil {
+		return nil, err
+	}
+	return r.Block(height) // it may have been corrected meanwhile
+}
+
 // Values returns the values of a block in order. Each value is in the log only once. The errors are
 // [ErrNotFound] and [ErrPruned].
 func (r *Reader) Values(height uint64) ([]batch.Value, error) {
-	v, err := readValues(r.conf.Store, height)
+	block, err := r.checkedBlock(height)
+	if errors.Is(err, store.ErrNotFound) || errors.Is(err, store.ErrCorrupt) {
+		return nil, cmp.Or(r.checkHeld(height), err)
+	} else if err != nil {
+		return nil, err
+	}
+	v, err := readValues(r.conf.Store, block)
 	if slices.ContainsFunc(v, isSealed) { // a block in a gap can have its batches already, but it gets no openings
 		if err := r.checkHeld(height); err != nil {
 			return nil, err
@@ -144,7 +161,7 @@ func isSealed(v batch.Value) bool { return seal.Is(v.Payload) }
 // block. It is for what few blocks have: it skips batches that are known to be plain, and a quick look at the others is much
 // cheaper than reading. Only one batch is in memory at a time. The errors are those of [Reader.Values] and of visit.
 func (r *Reader) Scan(height uint64, plain func(bft.Hash) bool, wanted func(payload []byte) bool, visit func(number int, index uint64, v batch.Value) error) error {
-	block, err := r.Block(height)
+	block, err := r.checkedBlock(height)
 	if err != nil {
 		return err
 	}
@@ -268,9 +285,12 @@ func (r *Reader) Describe(s *api.Status) {
 // there is no such value. It needs no peer once a certificate proves the block. Until then, the other errors are those of
 // [Reader.Certificate].
 func (r *Reader) Prove(ctx context.Context, height, index uint64) (batch.Value, *proof.Proof, error) {
-	block, err := r.Block(height)
+	block, err := r.checkedBlock(height)
 	if err != nil {
 		return batch.Value{}, nil, r.prunedOr(height, err)
+	}
+	if err := r.checkHeld(height); err != nil && !hasBatches(r.conf.Store, block) { // before any peer is asked for a certificate
+		return batch.Value{}, nil, err
 	}
 	e, later, err := r.endorse(ctx, height)
 	if err != nil {
@@ -301,7 +321,7 @@ func (r *Reader) ProveIndex(height uint64) ([]byte, error) {
 	if last := r.proved.Load(); last != nil && last.height == height {
 		return last.proof, nil
 	}
-	block, err := r.Block(height)
+	block, err := r.checkedBlock(height)
 	if err != nil {
 		return nil, err
 	}
