@@ -126,9 +126,10 @@ func (r *Reader) Block(height uint64) (*ledger.Block, error) {
 	return b, notFound(err)
 }
 
-// checkedBlock returns a block for a reader of its values. In a gap, nothing has confirmed what an [ledger.Block.Unproved] one skipped.
+// checkedBlock returns a block for a reader of its values. One without a clock may be of the first release. In a gap, nothing has
+// confirmed which values it skipped, or that it skipped none, see [ledger.Block.Unproved].
 func (r *Reader) checkedBlock(height uint64) (*ledger.Block, error) {
-	if b, err := r.Block(height); err != nil || !b.Unproved() {
+	if b, err := r.Block(height); err != nil || b.Clock > 0 || len(b.Batches) == 0 {
 		return b, err
 	}
 	if err := r.checkHeld(height); err != nil {
