@@ -38,7 +38,7 @@ type batcher struct {
 
 	mu      sync.Mutex
 	open    *ownBatch   // takes new values; may be nil
-	full    []*ownBatch // to be packed, oldest first
+	full    []*ownBatch // to be packed, in this order
 	packing []*ownBatch // packed but not launched yet
 	packed  map[bft.Hash]*ownBatch
 	held    []heldBatch   // not counted in queued: a restart could leave no room for a day
@@ -63,6 +63,7 @@ type ownBatch struct {
 	skippedBy uint64 // the first block for which its values were too early; 0: none
 
 	stamped   bool // it was stored before it was packed, so its bytes are final
+	accepted  bool // it is a retry, with a value for which a client may have a 202
 	urgent    bool // it has a record or a proposal of this node
 	clients   bool // it has a client's value
 	lookalike bool // it has a client's value that looks like a record
@@ -155,15 +156,21 @@ func (b *batcher) add(came time.Time, vs []batch.Value, record bool) (*Ticket, e
 	return t, nil
 }
 
-// requeue takes a batch of values that are tried again. They were admitted before, so no limit applies.
+// requeue takes a batch of values that are tried again. They were admitted before, so no limit applies. Accepted values go ahead of
+// the queue: their 202 did not count the values that came later, and behind these their ids could expire.
 func (b *batcher) requeue(own *ownBatch) {
+	own.accepted = own.result.hasPromise()
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if b.stopped {
 		own.fail(head.ErrStopped)
 		return
 	}
-	b.full = append(b.full, own)
+	turn := len(b.full)
+	for own.accepted && turn > 0 && !b.full[turn-1].accepted {
+		turn--
+	}
+	b.full = slices.Insert(b.full, turn, own)
 	b.queued += int64(own.builder.Size())
 	b.waiting.Add(int64(len(own.submitted)))
 	b.load.add(b.self, own.sealed)
@@ -286,13 +293,14 @@ func (b *batcher) stalledUntil() time.Time {
 	return b.open.since.Add(wait)
 }
 
-// takeOpen packs the open batch. It returns nil if there is none, or it has to wait for this node's [share].
+// takeOpen packs the open batch. It returns nil if there is none, or it has to wait for this node's [share] or for accepted values.
 func (b *batcher) takeOpen() *ownBatch {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	own := b.open
 	waits := func(own *ownBatch) bool { return b.share.wait(b.expiry.Load(), own) > 0 }
-	if own == nil || waits(own) || !own.urgent && slices.ContainsFunc(b.full, waits) {
+	goesFirst := func(queued *ownBatch) bool { return queued.accepted || waits(queued) }
+	if own == nil || waits(own) || !own.urgent && slices.ContainsFunc(b.full, goesFirst) {
 		return nil
 	}
 	b.open = nil

@@ -207,6 +207,12 @@ func (r *batchResult) promise(index int) error {
 	return nil
 }
 
+func (r *batchResult) hasPromise() bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return len(r.promised) > 0
+}
+
 // skip records a skipped value. The caller holds the lock.
 func (r *batchResult) skip(index int, v skippedValue) {
 	if r.skipped == nil {
