@@ -38,7 +38,7 @@ type batcher struct {
 
 	mu      sync.Mutex
 	open    *ownBatch   // takes new values; may be nil
-	full    []*ownBatch // to be packed, in this order
+	full    []*ownBatch // to be packed, oldest first
 	packing []*ownBatch // packed but not launched yet
 	packed  map[bft.Hash]*ownBatch
 	held    []heldBatch   // not counted in queued: a restart could leave no room for a day
@@ -63,7 +63,6 @@ type ownBatch struct {
 	skippedBy uint64 // the first block for which its values were too early; 0: none
 
 	stamped   bool // it was stored before it was packed, so its bytes are final
-	accepted  bool // it is a retry, with a value for which a client may have a 202
 	urgent    bool // it has a record or a proposal of this node
 	clients   bool // it has a client's value
 	lookalike bool // it has a client's value that looks like a record
@@ -80,6 +79,9 @@ func (b *ownBatch) add(v batch.Value, came time.Time) {
 		b.sealed++
 	}
 }
+
+// accepted reports whether a client may have a 202 for one of the values. In the queue, that is so only for a retry.
+func (b *ownBatch) accepted() bool { return b.result.anyPromised.Load() }
 
 func (b *ownBatch) fail(err error) {
 	b.result.err = err
@@ -156,21 +158,15 @@ func (b *batcher) add(came time.Time, vs []batch.Value, record bool) (*Ticket, e
 	return t, nil
 }
 
-// requeue takes a batch of values that are tried again. They were admitted before, so no limit applies. Accepted values go ahead of
-// the queue: their 202 did not count the values that came later, and behind these their ids could expire.
+// requeue takes a batch of values that are tried again. They were admitted before, so no limit applies.
 func (b *batcher) requeue(own *ownBatch) {
-	own.accepted = own.result.hasPromise()
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if b.stopped {
 		own.fail(head.ErrStopped)
 		return
 	}
-	turn := len(b.full)
-	for own.accepted && turn > 0 && !b.full[turn-1].accepted {
-		turn--
-	}
-	b.full = slices.Insert(b.full, turn, own)
+	b.full = append(b.full, own)
 	b.queued += int64(own.builder.Size())
 	b.waiting.Add(int64(len(own.submitted)))
 	b.load.add(b.self, own.sealed)
@@ -244,7 +240,7 @@ func (b *batcher) take() (*ownBatch, time.Duration) {
 	var own *ownBatch
 	switch {
 	case len(b.full) > 0:
-		i := max(0, slices.IndexFunc(b.full, func(own *ownBatch) bool { return own.urgent }))
+		i := b.nextFull()
 		if wait := b.share.wait(b.expiry.Load(), b.full[i]); wait > 0 {
 			return nil, wait
 		}
@@ -269,6 +265,15 @@ func (b *batcher) take() (*ownBatch, time.Duration) {
 	}
 	b.pack(own)
 	return own, 0
+}
+
+// nextFull returns which of the full batches goes next. Accepted values go before the others: their 202 did not count the
+// values that came later, and behind these their ids could expire.
+func (b *batcher) nextFull() int {
+	if i := slices.IndexFunc(b.full, func(own *ownBatch) bool { return own.urgent }); i >= 0 {
+		return i
+	}
+	return max(0, slices.IndexFunc(b.full, (*ownBatch).accepted))
 }
 
 const (
@@ -299,7 +304,7 @@ func (b *batcher) takeOpen() *ownBatch {
 	defer b.mu.Unlock()
 	own := b.open
 	waits := func(own *ownBatch) bool { return b.share.wait(b.expiry.Load(), own) > 0 }
-	goesFirst := func(queued *ownBatch) bool { return queued.accepted || waits(queued) }
+	goesFirst := func(queued *ownBatch) bool { return queued.accepted() || waits(queued) }
 	if own == nil || waits(own) || !own.urgent && slices.ContainsFunc(b.full, goesFirst) {
 		return nil
 	}

@@ -158,6 +158,7 @@ func (t *Ticket) StoredAt(ctx context.Context, i int) error {
 		_, err := t.Wait(ctx, i)
 		return err
 	}
+	defer pace.Wake(t.wake) // a retry may wait for the share, and now goes first
 	return t.result.promise(t.first + i)
 }
 
@@ -182,6 +183,8 @@ type batchResult struct {
 	mu       sync.Mutex           // after known, skipped can be read without it
 	skipped  map[int]skippedValue // by index in the batch: the values that the block skipped
 	promised map[int]bool         // the values of which a client was told that they are on disk
+
+	anyPromised atomic.Bool // for the batcher, whose lock comes after mu
 }
 
 func newBatchResult() *batchResult {
@@ -204,13 +207,8 @@ func (r *batchResult) promise(index int) error {
 		r.promised = map[int]bool{}
 	}
 	r.promised[index] = true
+	r.anyPromised.Store(true)
 	return nil
-}
-
-func (r *batchResult) hasPromise() bool {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	return len(r.promised) > 0
 }
 
 // skip records a skipped value. The caller holds the lock.

@@ -13,7 +13,7 @@ import (
 // The ledger holds headers to the share as well, but peers would list a batch that was sent off earlier as an orphan.
 type share struct {
 	flying int       // values that are packed, and in no block
-	recent int       // values that were packed since then, while the memory was crowded
+	recent int       // values that were in flight then or packed since, while the memory was crowded
 	since  time.Time // see recent
 }
 
@@ -37,6 +37,7 @@ func (s *share) wait(e *expiry, own *ownBatch) time.Duration {
 	case own.urgent:
 	case s.flying > 0 && s.flying+values > e.most():
 		return time.Hour
+	case own.accepted(): // its values have counted since their first try, and took no room in that block
 	case s.recent > 0 && s.recent+values > e.most() && e.newer.Crowded:
 		return max(0, time.Until(s.since.Add(e.newer.Span)))
 	}
@@ -45,14 +46,13 @@ func (s *share) wait(e *expiry, own *ownBatch) time.Duration {
 
 // packed counts a batch.
 func (s *share) packed(e *expiry, own *ownBatch) {
+	if e != nil && e.newer.Crowded {
+		if time.Since(s.since) >= e.newer.Span {
+			s.recent, s.since = s.flying, time.Now()
+		}
+		s.recent += len(own.submitted)
+	}
 	s.flying += len(own.submitted)
-	if e == nil || !e.newer.Crowded {
-		return
-	}
-	if time.Since(s.since) >= e.newer.Span {
-		s.recent, s.since = 0, time.Now()
-	}
-	s.recent += len(own.submitted)
 }
 
 // backlogged is [replica.Backlogged], once so many more values wait here.

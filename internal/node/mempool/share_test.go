@@ -107,37 +107,3 @@ func TestBatchesAndPromisesFitAsOrphans(t *testing.T) {
 		t.Error("a node that is in the blocks gives no 202")
 	}
 }
-
-// A 202 rests on the few values that were ahead at the time. Behind a later flood, the id would expire.
-func TestAnAcceptedValueKeepsItsTurn(t *testing.T) {
-	b := newBatcher(Limits{}.WithDefaults(), newSealedLoad(true), 0)
-	b.expiry.Store(&expiry{newer: ledger.Newer{Share: 10}})
-	for range 15 {
-		if _, err := b.enqueue(time.Now(), batch.Value{Payload: []byte("flood")}); err != nil {
-			t.Fatal(err)
-		}
-	}
-	retry := func(text string, accepted bool) {
-		own := newOwnBatch()
-		own.add(batch.Value{Payload: []byte(text)}, time.Now())
-		if accepted {
-			own.result.promise(0)
-		}
-		b.requeue(own)
-	}
-	retry("never accepted", false)
-	retry("first", true)
-	retry("second", true)
-	if b.takeOpen() != nil {
-		t.Fatal("the open batch overtakes the accepted values")
-	}
-	var sent []string
-	for own, _ := b.take(); own != nil; own, _ = b.take() {
-		sent = append(sent, string(batch.At(own.data, 0).Payload))
-		b.launched(bft.Hash{}, own)
-		b.landed(bft.Hash{}, uint64(len(sent)))
-	}
-	if want := []string{"first", "second", "flood", "never accepted", "flood"}; !slices.Equal(sent, want) {
-		t.Errorf("the batches go in the order %q, want %q", sent, want)
-	}
-}

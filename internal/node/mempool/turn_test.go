@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"abad/batch"
+	"abad/bft"
 	"abad/internal/replica"
 	"abad/ledger"
 )
@@ -102,6 +103,40 @@ func (p turnPool) drain() (sent []string) {
 	}
 }
 
+// A 202 rests on the few values that were ahead at the time. Behind a later flood, the id would expire.
+func TestAnAcceptedValueKeepsItsTurn(t *testing.T) {
+	b := newBatcher(Limits{}.WithDefaults(), newSealedLoad(true), 0)
+	b.expiry.Store(&expiry{newer: ledger.Newer{Share: 10}})
+	for range 15 {
+		if _, err := b.enqueue(time.Now(), batch.Value{Payload: []byte("flood")}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	retry := func(text string, accepted bool) {
+		own := newOwnBatch()
+		own.add(batch.Value{Payload: []byte(text)}, time.Now())
+		if accepted {
+			own.result.promise(0)
+		}
+		b.requeue(own)
+	}
+	retry("never accepted", false)
+	retry("first", true)
+	retry("second", true)
+	if b.takeOpen() != nil {
+		t.Fatal("the open batch overtakes the accepted values")
+	}
+	var sent []string
+	for own, _ := b.take(); own != nil; own, _ = b.take() {
+		sent = append(sent, string(batch.At(own.data, 0).Payload))
+		b.launched(bft.Hash{}, own)
+		b.landed(bft.Hash{}, uint64(len(sent)))
+	}
+	if want := []string{"first", "second", "flood", "never accepted", "flood"}; !slices.Equal(sent, want) {
+		t.Errorf("the batches go in the order %q, want %q", sent, want)
+	}
+}
+
 // A request that reaches its timeout gets its 202 when the retry may be in the queue already.
 func TestALate202KeepsItsTurn(t *testing.T) {
 	for name, late := range map[string]bool{"before the block": false, "after the block": true} {
@@ -124,7 +159,7 @@ func TestALate202KeepsItsTurn(t *testing.T) {
 	}
 }
 
-// While an accepted value is in flight, later ones can use up the share. A span later, the log need not remember its birth.
+// While an accepted value is in flight, later ones must leave it room in the share. A span later, the log need not remember its birth.
 func TestAnAcceptedValueWaitsNoSpanForLaterOnes(t *testing.T) {
 	p := newTurnPool(t)
 	ticket := p.submit("accepted", 1)
@@ -135,10 +170,11 @@ func TestAnAcceptedValueWaitsNoSpanForLaterOnes(t *testing.T) {
 	flood := p.send(p.batcher.takeOpen())
 	p.batcher.landed(batch.Digest(flood.data), 1)
 	p.submit("flood", 1)
-	flood = p.send(p.batcher.takeOpen())
-	p.batcher.landed(batch.Digest(flood.data), 1)
+	if p.batcher.takeOpen() != nil {
+		t.Fatal("a later value takes the room of the one in flight")
+	}
 	p.tooEarly(own)
-	if retry, wait := p.batcher.take(); retry == nil {
-		t.Errorf("the accepted value waits %s, because later values have used the share", wait.Round(time.Second))
+	if sent := p.drain(); !slices.Equal(sent, []string{"accepted"}) {
+		t.Errorf("the rest of this span's share goes to %q, want the accepted value alone", sent)
 	}
 }
