@@ -316,7 +316,7 @@ func (b *batcher) takeOpen() *ownBatch {
 func (b *batcher) pack(own *ownBatch) {
 	own.data, own.builder = own.builder.Bytes(), nil
 	b.packing = append(b.packing, own)
-	b.share.packed(b.expiry.Load(), own)
+	b.share.packed(b.expiry.Load(), own, b.acceptedInFlight)
 }
 
 // launched records that a batch is on its way to disk and peers.

@@ -13,7 +13,7 @@ import (
 // The ledger holds headers to the share as well, but peers would list a batch that was sent off earlier as an orphan.
 type share struct {
 	flying int       // values that are packed, and in no block
-	recent int       // values that were in flight then or packed since, while the memory was crowded
+	recent int       // values that were packed since then, while the memory was crowded, and accepted ones that were in flight then
 	since  time.Time // see recent
 }
 
@@ -37,22 +37,37 @@ func (s *share) wait(e *expiry, own *ownBatch) time.Duration {
 	case own.urgent:
 	case s.flying > 0 && s.flying+values > e.most():
 		return time.Hour
-	case own.accepted(): // its values have counted since their first try, and took no room in that block
+	case own.hasRoom():
 	case s.recent > 0 && s.recent+values > e.most() && e.newer.Crowded:
 		return max(0, time.Until(s.since.Add(e.newer.Span)))
 	}
 	return 0
 }
 
-// packed counts a batch.
-func (s *share) packed(e *expiry, own *ownBatch) {
-	if e != nil && e.newer.Crowded {
-		if time.Since(s.since) >= e.newer.Span {
-			s.recent, s.since = s.flying, time.Now()
-		}
-		s.recent += len(own.submitted)
-	}
+// hasRoom reports whether a batch is the retry of accepted values that a block has just skipped. They keep the room of that try.
+func (b *ownBatch) hasRoom() bool { return b.accepted() && b.skippedBy > 0 }
+
+// packed counts a batch. A new span leaves room for the accepted values in flight, which may have to be tried again.
+func (s *share) packed(e *expiry, own *ownBatch, acceptedInFlight func() int) {
 	s.flying += len(own.submitted)
+	if e == nil || !e.newer.Crowded {
+		return
+	}
+	if time.Since(s.since) >= e.newer.Span {
+		s.recent, s.since = acceptedInFlight(), time.Now()
+	} else if own.hasRoom() {
+		return
+	}
+	s.recent += len(own.submitted)
+}
+
+func (b *batcher) acceptedInFlight() (values int) {
+	for _, own := range b.packed {
+		if own.accepted() {
+			values += len(own.submitted)
+		}
+	}
+	return values
 }
 
 // backlogged is [replica.Backlogged], once so many more values wait here.
