@@ -11,6 +11,7 @@ import (
 	"sync"
 	"weak"
 
+	"abad/batch"
 	"abad/internal/codec"
 	"abad/ledger"
 	"abad/store"
@@ -211,6 +212,17 @@ func firstWithBatches(s *store.Store, from, end uint64) uint64 {
 func hasBatches(s *store.Store, b *ledger.Block) bool {
 	for _, t := range b.Batches {
 		if has, _ := s.HasBatch(t.Digest); !has {
+			return false
+		}
+	}
+	return true
+}
+
+// fitsBatches reports whether the store has the batches of a block, with as many values as the block says. The hash of a block does
+// not cover these numbers, so a source can hide a skip in them.
+func fitsBatches(s *store.Store, b *ledger.Block) bool {
+	for _, t := range b.Batches {
+		if data, err := s.Batch(t.Digest); err != nil || batch.Count(data) != int(t.Total) {
 			return false
 		}
 	}

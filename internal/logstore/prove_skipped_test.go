@@ -21,3 +21,13 @@ func TestASkippedBlockHasNoProofsOfSealedValues(t *testing.T) {
 		t.Errorf("the value %q of a skipped block: %v", v.Payload, err)
 	}
 }
+
+// A slow peer can hold up the filling of a gap when the batches of its newer blocks are here already.
+func TestASkippedBlockHasThePlainValuesOfItsBatches(t *testing.T) {
+	h := newHistory(t)
+	h.grow(2, [32]byte{})
+	h.must(SkipValues(h.store, 1, 2))
+	if values, err := h.reader().Values(2); len(values) != 1 || err != nil {
+		t.Errorf("block 2 has %d values, want 1: %v", len(values), err)
+	}
+}

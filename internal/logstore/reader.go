@@ -126,16 +126,16 @@ func (r *Reader) Block(height uint64) (*ledger.Block, error) {
 	return b, notFound(err)
 }
 
-// checkedBlock returns a block for a reader of its values. One without a clock may be of the first release. In a gap, nothing has
-// confirmed which values it skipped, or that it skipped none, see [ledger.Block.Unproved].
+// checkedBlock returns a block for a reader of its values. In a gap, nothing has confirmed which values it skipped. So there its
+// root and its batches must show that.
 func (r *Reader) checkedBlock(height uint64) (*ledger.Block, error) {
-	if b, err := r.Block(height); err != nil || b.Clock > 0 || len(b.Batches) == 0 {
-		return b, err
+	inGap := r.checkHeld(height)
+	b, err := r.Block(height)
+	inGap = cmp.Or(inGap, r.checkHeld(height)) // a gap may have opened or closed meanwhile
+	if err == nil && inGap != nil && (b.Unproved() || !fitsBatches(r.conf.Store, b)) {
+		return nil, inGap
 	}
-	if err := r.checkHeld(height); err != nil {
-		return nil, err
-	}
-	return r.Block(height) // it may have been corrected meanwhile
+	return b, err
 }
 
 // Values returns the values of a block in order. Each value is in the log only once. The errors are
@@ -289,9 +289,6 @@ func (r *Reader) Prove(ctx context.Context, height, index uint64) (batch.Value, 
 	block, err := r.checkedBlock(height)
 	if err != nil {
 		return batch.Value{}, nil, r.prunedOr(height, err)
-	}
-	if err := r.checkHeld(height); err != nil && !hasBatches(r.conf.Store, block) { // before any peer is asked for a certificate
-		return batch.Value{}, nil, err
 	}
 	e, later, err := r.endorse(ctx, height)
 	if err != nil {
