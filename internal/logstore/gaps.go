@@ -222,7 +222,7 @@ func hasBatches(s *store.Store, b *ledger.Block) bool {
 // not cover these numbers, so a source can hide a skip in them.
 func fitsBatches(s *store.Store, b *ledger.Block) bool {
 	for _, t := range b.Batches {
-		if data, err := s.Batch(t.Digest); err != nil || batch.Count(data) != int(t.Total) {
+		if data, err := s.TakenBatch(b.Header.Epoch, t.Digest); err != nil || batch.Count(data) != int(t.Total) {
 			return false
 		}
 	}

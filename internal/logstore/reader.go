@@ -131,7 +131,8 @@ func (r *Reader) Block(height uint64) (*ledger.Block, error) {
 func (r *Reader) checkedBlock(height uint64) (*ledger.Block, error) {
 	inGap := r.checkHeld(height)
 	b, err := r.Block(height)
-	inGap = cmp.Or(inGap, r.checkHeld(height)) // a gap may have opened or closed meanwhile
+	_, unknown := Lacks(r.conf.Store, height)
+	inGap = cmp.Or(inGap, r.checkHeld(height), unknown) // a gap may have opened or closed meanwhile
 	if err == nil && inGap != nil && (b.Unproved() || !fitsBatches(r.conf.Store, b)) {
 		return nil, inGap
 	}

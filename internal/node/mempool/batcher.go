@@ -270,10 +270,13 @@ func (b *batcher) take() (*ownBatch, time.Duration) {
 // nextFull returns which of the full batches goes next. Accepted values go before the others: their 202 did not count the
 // values that came later, and behind these their ids could expire.
 func (b *batcher) nextFull() int {
-	if i := slices.IndexFunc(b.full, func(own *ownBatch) bool { return own.urgent }); i >= 0 {
-		return i
+	urgent := func(own *ownBatch) bool { return own.urgent }
+	for _, goesFirst := range []func(*ownBatch) bool{urgent, (*ownBatch).hasRoom, (*ownBatch).accepted} {
+		if i := slices.IndexFunc(b.full, goesFirst); i >= 0 {
+			return i
+		}
 	}
-	return max(0, slices.IndexFunc(b.full, (*ownBatch).accepted))
+	return 0
 }
 
 const (
@@ -315,8 +318,8 @@ func (b *batcher) takeOpen() *ownBatch {
 
 func (b *batcher) pack(own *ownBatch) {
 	own.data, own.builder = own.builder.Bytes(), nil
-	b.packing = append(b.packing, own)
 	b.share.packed(b.expiry.Load(), own, b.acceptedInFlight)
+	b.packing = append(b.packing, own)
 }
 
 // launched records that a batch is on its way to disk and peers.

@@ -1,7 +1,9 @@
 package mempool
 
 import (
+	"maps"
 	"math"
+	"slices"
 	"time"
 
 	"abad/internal/replica"
@@ -61,9 +63,15 @@ func (s *share) packed(e *expiry, own *ownBatch, acceptedInFlight func() int) {
 	s.recent += len(own.submitted)
 }
 
+// acceptedInFlight counts the values of accepted batches that are in flight, or between two tries.
 func (b *batcher) acceptedInFlight() (values int) {
-	for _, own := range b.packed {
+	for _, own := range slices.Concat(b.packing, slices.Collect(maps.Values(b.packed))) {
 		if own.accepted() {
+			values += len(own.submitted)
+		}
+	}
+	for _, own := range b.full {
+		if own.hasRoom() {
 			values += len(own.submitted)
 		}
 	}
