@@ -22,7 +22,7 @@ func (t *trial) prepareChange() {
 			return err
 		})
 	}
-	if t.workload.oldRules.Load() {
+	if t.workload.oldRules.Load() && !t.workload.upgrade.Load() {
 		t.beginUpgrade()
 	}
 }
@@ -101,12 +101,24 @@ func (t *trial) enteredEra() {
 	t.needEverybody(false)
 	// An upgrade needs each member to have been seen.
 	absent := slices.ContainsFunc(t.members, func(p *process) bool { return p.wasAway || p.role == departed })
-	if t.rules < bft.NewestRules && (t.rules == 1 || !absent) {
+	if t.rules < bft.NewestRules && !absent {
 		t.violate("progress", "era %d still has protocol version %d", t.era, t.rules)
 	}
-	if t.workload.upgrade.Load() {
+	if t.workload.upgrade.Load() && t.rules > 1 {
 		t.endUpgrade()
 	}
+}
+
+// renewAgain is the remedy of docs/upgrading.md for a change that has kept protocol version 1. All members are back, so it has no excuse.
+func (t *trial) renewAgain() {
+	t.prepareChange()
+	t.needEverybody(true)
+	t.want(t.with(plain, fragile, byzantine), "renew")
+	t.awaitAll()
+	if t.rules < bft.NewestRules {
+		t.violate("progress", "era %d still has protocol version %d, after a second change", t.era, t.rules)
+	}
+	t.total[secondUpgrades]++
 }
 
 func (t *trial) roster() home.Roster {

@@ -59,6 +59,7 @@ const (
 	acceptedValues = "accepted values"
 	refusedTurns   = "votes that stayed open and final through an upgrade"
 	liarsUpgrade   = "upgrades with a Byzantine node"
+	secondUpgrades = "upgrades that needed a second change"
 )
 
 // runTrial fails the test if a promise is broken. It leaves its files in dir.
@@ -118,6 +119,9 @@ func (t *trial) playRounds() {
 		t.play(r)
 		if calm = r.Calm || r.has(changeFault); calm {
 			t.awaitAll()
+		}
+		if r.has(changeFault) && t.rules == 1 {
+			t.renewAgain()
 		}
 	}
 	upgrade := round{Steps: []step{{Fault: changeFault.name, Seed: t.Seed}}}
