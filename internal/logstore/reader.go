@@ -131,8 +131,7 @@ func (r *Reader) Block(height uint64) (*ledger.Block, error) {
 func (r *Reader) checkedBlock(height uint64) (*ledger.Block, error) {
 	inGap := r.checkHeld(height)
 	b, err := r.Block(height)
-	_, unknown := Lacks(r.conf.Store, height)
-	inGap = cmp.Or(inGap, r.checkHeld(height), unknown) // a gap may have opened or closed meanwhile
+	inGap = cmp.Or(inGap, r.checkHeld(height)) // a gap may have opened or closed meanwhile
 	if err == nil && inGap != nil && (b.Unproved() || !fitsBatches(r.conf.Store, b)) {
 		return nil, inGap
 	}
@@ -211,11 +210,12 @@ func (r *Reader) Missing(height uint64, err error) error {
 	return cmp.Or(r.checkHeld(height), notFound(err))
 }
 
-// checkHeld returns [ErrPruned] if the values of a block are pruned or skipped.
+// checkHeld returns [ErrPruned] if the values of a block are pruned or skipped, and another error if that is unknown.
 func (r *Reader) checkHeld(height uint64) error {
-	gap, in := r.Lacking().Around(height)
-	if !in {
-		return nil
+	lacking, err := Lacking(r.conf.Store)
+	gap, in := lacking.Around(height)
+	if err != nil || !in {
+		return err
 	}
 	if skipped, _ := Skipped(r.conf.Store); r.filling() && skipped.Has(height) {
 		return fillingError(gap)
