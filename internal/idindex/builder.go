@@ -93,7 +93,9 @@ func (x *Index) fillGaps(ctx context.Context) (unread error) {
 			var bytes int
 			var err error
 			if entries, bytes, err = x.read(h, height, entries[:0]); err != nil {
-				unread = err
+				if _, skipped := around(x.readSkipped(), height); !skipped { // pruning may have overtaken the builder
+					unread = err
+				}
 			} else if t.add(entries, bytes); !t.full(x.limits) && height < gap.last {
 				continue
 			}

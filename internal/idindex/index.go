@@ -30,7 +30,8 @@ type Log interface {
 	Skipped() [][2]uint64
 	WaitHeight(ctx context.Context, height uint64) error
 	Hash(height uint64) (bft.Hash, error)
-	// IDs visits the values of a block that are not pruned. It returns how many bytes it has read.
+	// IDs visits the values of a block that are not pruned. It returns how many bytes it has read, and fails for a block that
+	// is skipped.
 	IDs(height uint64, visit func(index uint64, id batch.ValueID)) (bytes int, err error)
 }
 
@@ -118,6 +119,16 @@ func (x *Index) readSkipped() (skipped []span) {
 		}
 	}
 	return skipped
+}
+
+// around returns the span that contains a block.
+func around(spans []span, height uint64) (_ span, found bool) {
+	for _, s := range spans {
+		if s.first <= height && height <= s.last {
+			return s, true
+		}
+	}
+	return span{}, false
 }
 
 func firstWithValues(skipped []span) uint64 {
@@ -277,9 +288,8 @@ func (x *Index) follow(ctx context.Context) {
 	h := &hasher{cipher: x.cipher}
 	for ctx.Err() == nil && x.log.WaitHeight(ctx, x.tail.last+1) == nil {
 		next, height := x.tail.last+1, x.log.Height() // a block is skipped before it is stored
-		skipped := x.readSkipped()
-		if i := slices.IndexFunc(skipped, func(s span) bool { return s.first <= next && next <= s.last }); i >= 0 {
-			x.flush(min(skipped[i].last, height) - x.tail.last)
+		if gap, skipped := around(x.readSkipped(), next); skipped {
+			x.flush(min(gap.last, height) - x.tail.last)
 			continue
 		}
 		var bytes int

@@ -115,7 +115,7 @@ func (l indexed) Skipped() (spans [][2]uint64) {
 func (l indexed) Hash(height uint64) (bft.Hash, error) { return HashAt(l.conf.Store, height) }
 
 func (l indexed) IDs(height uint64, visit func(index uint64, id batch.ValueID)) (bytes int, err error) {
-	if _, err := Lacking(l.conf.Store); err != nil { // the block may be in a gap, where its skips are unconfirmed
+	if err := l.checkHeld(height); err != nil { // in a gap, batches are missing and skips are unconfirmed
 		return 0, err
 	}
 	block, err := ReadBlock(l.conf.Store, height)

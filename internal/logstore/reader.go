@@ -142,7 +142,9 @@ func (r *Reader) checkedBlock(height uint64) (*ledger.Block, error) {
 // [ErrNotFound] and [ErrPruned].
 func (r *Reader) Values(height uint64) ([]batch.Value, error) {
 	block, err := r.checkedBlock(height)
-	if errors.Is(err, store.ErrNotFound) || errors.Is(err, store.ErrCorrupt) {
+	if errors.Is(err, store.ErrNotFound) && height > r.Height() && !r.Lacks(height) {
+		return nil, err
+	} else if errors.Is(err, store.ErrNotFound) || errors.Is(err, store.ErrCorrupt) {
 		return nil, cmp.Or(r.checkHeld(height), err)
 	} else if err != nil {
 		return nil, err
