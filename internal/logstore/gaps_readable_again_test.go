@@ -109,10 +109,12 @@ func TestAFilledGapIsIndexedAfterItsRecordWasUnreadable(t *testing.T) {
 			h.must(SkipValues(h.store, 2, 2))
 			h.must(h.store.Commit([]store.Block{{Height: 2, Record: b.Encode()}}, nil))
 
-			r, stop := h.reader(), func() {}
+			var r *Reader
+			var stop func()
 			if name == "readable again" {
 				r, stop = indexAsGapsReturn(t, h)
 			} else {
+				r = h.reader()
 				stop = runIndex(t, r)
 			}
 			if _, err := r.Find(t.Context(), v.ID); !errors.Is(err, ErrPruned) {
