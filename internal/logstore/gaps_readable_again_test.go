@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"sync"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"abad/batch"
@@ -67,79 +68,83 @@ func indexAsGapsReturn(t *testing.T, h *history) (r *Reader, stop func()) {
 
 // Block 2 is in a gap, and has skipped its second value. The source says that it was the first.
 func TestSkipsInAGapStayDoubtedWhenItsRecordIsReadableAgain(t *testing.T) {
-	h := newHistory(t)
-	h.grow(1, [32]byte{})
-	skipped := batch.Value{ID: batch.ValueID{0xee, 2}, Payload: []byte("skipped")}
-	values := batch.NewBuilder([16]byte{})
-	values.Add(batch.Value{ID: batch.ValueID{0xee, 1}, Payload: []byte("taken")})
-	values.Add(skipped)
-	data := values.Bytes()
-	b := ledger.Block{Batches: []ledger.Taken{{Digest: batch.Digest(data), Total: 2}}}
-	b.Header = ledger.BlockHeader{Version: ledger.BlockVersion, Era: h.keys.Ended.Era(), Epoch: 2, Values: 1, Root: ledger.MerkleRoot(b.Leaves())}
-	b.Batches[0].Skip = []byte{1}
-	h.last = b.Header
-	h.must(SkipValues(h.store, 2, 2))
-	h.must(h.store.QueueBatch(batch.Digest(data), 0, data)())
-	h.must(h.store.Commit([]store.Block{{Height: 2, Record: b.Encode(), Taken: Digests(&b)}}, nil))
+	synctest.Test(t, func(t *testing.T) {
+		h := newHistory(t)
+		h.grow(1, [32]byte{})
+		skipped := batch.Value{ID: batch.ValueID{0xee, 2}, Payload: []byte("skipped")}
+		values := batch.NewBuilder([16]byte{})
+		values.Add(batch.Value{ID: batch.ValueID{0xee, 1}, Payload: []byte("taken")})
+		values.Add(skipped)
+		data := values.Bytes()
+		b := ledger.Block{Batches: []ledger.Taken{{Digest: batch.Digest(data), Total: 2}}}
+		b.Header = ledger.BlockHeader{Version: ledger.BlockVersion, Era: h.keys.Ended.Era(), Epoch: 2, Values: 1, Root: ledger.MerkleRoot(b.Leaves())}
+		b.Batches[0].Skip = []byte{1}
+		h.last = b.Header
+		h.must(SkipValues(h.store, 2, 2))
+		h.must(h.store.QueueBatch(batch.Digest(data), 0, data)())
+		h.must(h.store.Commit([]store.Block{{Height: 2, Record: b.Encode(), Taken: Digests(&b)}}, nil))
 
-	r, _ := indexAsGapsReturn(t, h)
-	if _, err := r.Values(2); !errors.Is(err, ErrPruned) {
-		t.Fatal(err)
-	}
-	if got, err := r.Find(t.Context(), skipped.ID); err == nil {
-		t.Errorf("Find has the skipped value at %d.%d, want an error", got.Block, got.Index)
-	}
-	if _, got, err := r.Recall(t.Context(), 2, skipped); err == nil && got.Block > 0 {
-		t.Errorf("a retry of the skipped value gets the receipt %d.%d, want none", got.Block, got.Index)
-	}
+		r, _ := indexAsGapsReturn(t, h)
+		if _, err := r.Values(2); !errors.Is(err, ErrPruned) {
+			t.Fatal(err)
+		}
+		if got, err := r.Find(t.Context(), skipped.ID); err == nil {
+			t.Errorf("Find has the skipped value at %d.%d, want an error", got.Block, got.Index)
+		}
+		if _, got, err := r.Recall(t.Context(), 2, skipped); err == nil && got.Block > 0 {
+			t.Errorf("a retry of the skipped value gets the receipt %d.%d, want none", got.Block, got.Index)
+		}
+	})
 }
 
 func TestAFilledGapIsIndexedAfterItsRecordWasUnreadable(t *testing.T) {
 	for _, name := range []string{"always readable", "readable again"} {
 		t.Run(name, func(t *testing.T) {
-			h := newHistory(t)
-			h.grow(1, [32]byte{}) // the index drops what it has of a gap that begins the log
-			v := batch.Value{ID: batch.ValueID{0xee, 1}, Payload: []byte("taken")}
-			values := batch.NewBuilder([16]byte{})
-			values.Add(v)
-			data := values.Bytes()
-			b := ledger.Block{Batches: []ledger.Taken{{Digest: batch.Digest(data), Total: 1}}}
-			b.Header = ledger.BlockHeader{Version: ledger.BlockVersion, Era: h.keys.Ended.Era(), Epoch: 2, Values: 1, Root: ledger.MerkleRoot(b.Leaves())}
-			h.last = b.Header
-			h.must(SkipValues(h.store, 2, 2))
-			h.must(h.store.Commit([]store.Block{{Height: 2, Record: b.Encode()}}, nil))
+			synctest.Test(t, func(t *testing.T) {
+				h := newHistory(t)
+				h.grow(1, [32]byte{}) // the index drops what it has of a gap that begins the log
+				v := batch.Value{ID: batch.ValueID{0xee, 1}, Payload: []byte("taken")}
+				values := batch.NewBuilder([16]byte{})
+				values.Add(v)
+				data := values.Bytes()
+				b := ledger.Block{Batches: []ledger.Taken{{Digest: batch.Digest(data), Total: 1}}}
+				b.Header = ledger.BlockHeader{Version: ledger.BlockVersion, Era: h.keys.Ended.Era(), Epoch: 2, Values: 1, Root: ledger.MerkleRoot(b.Leaves())}
+				h.last = b.Header
+				h.must(SkipValues(h.store, 2, 2))
+				h.must(h.store.Commit([]store.Block{{Height: 2, Record: b.Encode()}}, nil))
 
-			var r *Reader
-			var stop func()
-			if name == "readable again" {
-				r, stop = indexAsGapsReturn(t, h)
-			} else {
-				r = h.reader()
-				stop = runIndex(t, r)
-			}
-			if _, err := r.Find(t.Context(), v.ID); !errors.Is(err, ErrPruned) {
-				t.Fatal(err)
-			}
+				var r *Reader
+				var stop func()
+				if name == "readable again" {
+					r, stop = indexAsGapsReturn(t, h)
+				} else {
+					r = h.reader()
+					stop = runIndex(t, r)
+				}
+				if _, err := r.Find(t.Context(), v.ID); !errors.Is(err, ErrPruned) {
+					t.Fatal(err)
+				}
 
-			h.must(h.store.QueueBatch(batch.Digest(data), 0, data)())
-			h.must(Filled(h.store, 2, 2))
-			r.IndexFilled()
-			if got, err := r.Values(2); err != nil || len(got) != 1 {
-				t.Fatal(got, err)
-			}
-			check := func(when string) {
-				if got, err := r.Find(t.Context(), v.ID); err != nil || got.Block != 2 {
-					t.Errorf("%s, Find gives block %d and the error %q, want block 2", when, got.Block, err)
+				h.must(h.store.QueueBatch(batch.Digest(data), 0, data)())
+				h.must(Filled(h.store, 2, 2))
+				r.IndexFilled()
+				if got, err := r.Values(2); err != nil || len(got) != 1 {
+					t.Fatal(got, err)
 				}
-				if unused, got, err := r.Recall(t.Context(), 2, v); unused > 0 || got.Block != 2 {
-					t.Errorf("%s, a retry has %d unused ids, block %d and the error %v, want the receipt of block 2", when, unused, got.Block, err)
+				check := func(when string) {
+					if got, err := r.Find(t.Context(), v.ID); err != nil || got.Block != 2 {
+						t.Errorf("%s, Find gives block %d and the error %q, want block 2", when, got.Block, err)
+					}
+					if unused, got, err := r.Recall(t.Context(), 2, v); unused > 0 || got.Block != 2 {
+						t.Errorf("%s, a retry has %d unused ids, block %d and the error %v, want the receipt of block 2", when, unused, got.Block, err)
+					}
 				}
-			}
-			check("after the gap is filled")
-			stop()
-			r = NewReader(r.conf)
-			runIndex(t, r)
-			check("after a restart")
+				check("after the gap is filled")
+				stop()
+				r = NewReader(r.conf)
+				runIndex(t, r)
+				check("after a restart")
+			})
 		})
 	}
 }
