@@ -77,8 +77,11 @@ func (c *Client) clusterID(ctx context.Context) (bft.Hash, error) {
 		return bft.Hash{}, err
 	}
 	id, err := confirm(withStall(ctx, patience(ctx, turnWait)), c, func(ctx context.Context, node *Client) (bft.Hash, error) {
-		s, err := node.status(ctx)
-		return s.Cluster, err
+		if r := c.reports.of(node.index); r.err == nil && time.Since(r.came) < reportAge {
+			return r.cluster, c.bound.Load().check(r.cluster)
+		}
+		r, err := node.status(ctx, "")
+		return r.cluster, err
 	})
 	if err == nil {
 		c.cluster.Store(&id)
@@ -179,7 +182,9 @@ func (c *Client) appendAt(ctx context.Context, entries []*topic.Signed, after ui
 		return nil, err
 	}
 	req.Header.Set("Content-Type", "application/json")
-	_, data, err := c.do(ctx, c.submits, req, receiptsBounds)
+	via, release := c.forSubmission()
+	defer release()
+	_, data, err := c.do(ctx, via, req, receiptsBounds)
 	if err != nil {
 		return nil, noTopics(err)
 	}

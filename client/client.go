@@ -102,6 +102,8 @@ type Client struct {
 	fresh    bool
 	insists  bool // see [Config].OwnIDs
 	connections
+	lends bool        // see [Client.forSubmission]; that connection counts toward [Config].Connections
+	lent  atomic.Bool // a submission has it
 
 	name      *hostName // of the first node; nil if the client does not choose among its addresses
 	at        *address  // nil unless the client stands for one of those
@@ -114,10 +116,11 @@ type Client struct {
 	pageKey   atomic.Pointer[confirmedKey] // see [Client.keyOfPages]
 	maySubmit atomic.Bool                  // a node has confirmed the token's role, see [Client.screen]
 	dials     atomic.Uint64                // number of connections of submits and reads so far
+	calls     atomic.Uint64                // of [Client.Status] so far
 }
 
 type connections struct {
-	submits *http.Client // has its own connections, so that readers
+	submits *http.Client // has a limit, and its own connections, so that readers
 	reads   *http.Client // never wait for submissions
 	probes  *http.Client // has a new connection for each request
 }
@@ -156,6 +159,7 @@ func New(conf Config) (*Client, error) {
 		return nil, fmt.Errorf("client config: Connections or Attempts is negative")
 	}
 	conf.Connections = cmp.Or(conf.Connections, 1024)
+	c.lends = conf.Connections > 1
 	c.resolve, c.connectTo = resolve, func(ip netip.Addr) connections { return c.connect(conf, ip) }
 	c.connections = c.connectTo(netip.Addr{})
 	for i, url := range c.nodes.urls {
@@ -177,16 +181,26 @@ func (c *Client) connect(conf Config, ip netip.Addr) connections {
 	}
 	counted := func(ctx context.Context, network, addr string) (net.Conn, error) {
 		conn, err := dial(ctx, network, addr)
-		if err == nil {
-			c.dials.Add(1)
+		if err != nil {
+			return nil, err
 		}
-		return conn, err
+		c.dials.Add(1)
+		return &link{Conn: conn}, nil
 	}
-	made := connections{pool(conf, conf.Connections, counted), pool(conf, 0, counted), pool(conf, 0, dial)}
+	made := connections{pool(conf, max(conf.Connections-1, 1), counted), pool(conf, 0, counted), pool(conf, 0, dial)}
 	for _, t := range made.probes.Transport.(bearer).transports {
 		t.DisableKeepAlives = true
 	}
 	return made
+}
+
+// forSubmission returns the connections for a submission to the client's only node. One submission at a time uses those of
+// reads, where the status has left one open.
+func (c *Client) forSubmission() (via *http.Client, release func()) {
+	if c.whole().lends && c.lent.CompareAndSwap(false, true) {
+		return c.reads, func() { c.lent.Store(false) }
+	}
+	return c.submits, func() {}
 }
 
 // whole returns the client that has the binding and the key.

@@ -2,11 +2,11 @@ package client
 
 import (
 	"context"
+	"crypto/tls"
 	"fmt"
+	"net"
 	"net/http"
 	"net/http/httptrace"
-	"net/url"
-	"strings"
 	"sync/atomic"
 
 	"abad/api"
@@ -17,9 +17,9 @@ import (
 // because an address can change hands. From then on, a request to a node of a different cluster fails with an [*Error]
 // that has status 412 and matches [ErrOtherLog]. The zero id removes the binding.
 //
-// Each request names the cluster. Nodes of version 0.1.1 and earlier ignore that, so the client also checks the status
-// before it uses a new connection. Behind a proxy that keeps the connection open, such a node goes unnoticed until the
-// next call of Status.
+// Each request names the cluster. Nodes of version 0.1.1 and earlier ignore that, so the client uses a connection
+// only after a status that came on it, or on a newer one. Behind a proxy that keeps the connection open, such a node goes
+// unnoticed until the next call of Status.
 func (c *Client) Bind(cluster bft.Hash) {
 	if cluster.IsZero() {
 		c.bound.Store(nil)
@@ -48,19 +48,47 @@ type checked struct {
 }
 
 func (c *Client) newChecked(url string) *checked {
-	probe := &Client{nodes: nodes{urls: []string{url}}, connections: connections{reads: c.probes}, token: c.whole().token}
+	probe := &Client{nodes: nodes{urls: []string{url}}, connections: connections{reads: c.probes}, token: c.whole().token, now: c.whole().now}
 	return &checked{probe: probe, turn: make(chan struct{}, 1)}
 }
 
-// nodeOf returns the node that a request goes to.
-func (b *binding) nodeOf(req *http.Request) *checked {
-	for _, node := range b.nodes[1:] {
-		if base, err := url.Parse(node.probe.URL()); err == nil && base.Host == req.URL.Host && strings.HasPrefix(req.URL.Path, base.Path+"/v1/") {
-			return node
-		}
-	}
-	return b.nodes[0]
+// link is a connection of submissions or reads. It leads to one process for as long as it lasts.
+type link struct {
+	net.Conn
+	peer atomic.Pointer[peer] // nil: unknown
 }
+
+// peer is who answers on a connection. That takes the URL, because a connection to a proxy can serve several nodes.
+type peer struct {
+	url     string
+	cluster bft.Hash
+}
+
+// linkOf returns nil for the connection of a probe.
+func linkOf(conn net.Conn) *link {
+	if secure, ok := conn.(*tls.Conn); ok {
+		return linkOf(secure.NetConn())
+	}
+	l, _ := conn.(*link)
+	return l
+}
+
+func (l *link) leadsTo(p peer) bool {
+	if l == nil {
+		return false
+	}
+	known := l.peer.Load()
+	return known != nil && *known == p
+}
+
+func (l *link) remember(p peer) {
+	if l != nil {
+		l.peer.Store(&p)
+	}
+}
+
+// statusKey marks the context of a request for the status. That needs no check first, since its answer is one.
+type statusKey struct{}
 
 // check compares the cluster that a node is in.
 func (b *binding) check(cluster bft.Hash) error {
@@ -83,18 +111,24 @@ func (u unsent) Unwrap() error { return u.error }
 // guard returns req for the client's cluster, if it is bound. If the request is kept from a node, stopped gets the
 // reason.
 func (c *Client) guard(req *http.Request, stopped *error) *http.Request {
-	at, c := c.at, c.whole()
-	b, ctx := c.bound.Load(), req.Context()
+	b, ctx := c.whole().bound.Load(), req.Context()
 	if b == nil {
 		return req
 	}
 	req.Header.Set(api.ClusterHeader, b.name)
+	if ctx.Value(statusKey{}) != nil {
+		return req
+	}
+	node, ours := b.nodes[c.index], peer{c.URL(), b.cluster}
+	if c.at != nil {
+		node = c.at.checked
+	}
 	return req.WithContext(httptrace.WithClientTrace(ctx, &httptrace.ClientTrace{
 		GotConn: func(got httptrace.GotConnInfo) { // in this goroutine, before anything is written
-			if *stopped == nil && at != nil {
-				*stopped = c.checkNode(ctx, b, at.checked)
-			} else if *stopped == nil {
-				*stopped = c.checkNode(ctx, b, b.nodeOf(req))
+			if l := linkOf(got.Conn); *stopped == nil && !l.leadsTo(ours) {
+				if *stopped = c.whole().checkNode(ctx, b, node); *stopped == nil {
+					l.remember(ours)
+				}
 			}
 			if *stopped != nil {
 				got.Conn.Close()
@@ -123,9 +157,9 @@ func (c *Client) checkNode(ctx context.Context, b *binding, node *checked) error
 		return nil
 	}
 	dials := c.dials.Load()
-	s, err := node.probe.status(ctx)
+	r, err := node.probe.status(ctx, "")
 	if err == nil {
-		err = b.check(s.Cluster)
+		err = b.check(r.cluster)
 	}
 	if err == nil {
 		node.dials.Store(dials)

@@ -99,7 +99,7 @@ func (c *Client) vet(ctx context.Context, node int, since uint64, needs need) er
 			return err
 		}
 		// No other node answers, and this one may not know yet that it is cut off.
-		if _, err := c.each[node].caughtUp(ctx, 0); err != nil {
+		if _, err := c.caughtUp(ctx, node, 0); err != nil {
 			return errUnconfirmed
 		}
 		return nil
@@ -119,7 +119,7 @@ func (c *Client) vet(ctx context.Context, node int, since uint64, needs need) er
 	if len(ahead) <= liars && level > liars {
 		target = own.tip
 	}
-	height, err := c.each[node].caughtUp(ctx, target)
+	height, err := c.caughtUp(ctx, node, target)
 	if err != nil || len(ahead) > liars && height < ahead[len(ahead)-1-liars] {
 		return lag
 	}
@@ -129,21 +129,22 @@ func (c *Client) vet(ctx context.Context, node int, since uint64, needs need) er
 	return nil
 }
 
-// caughtUp returns the height of the client's only node once that is up to date. One of an older release cannot tell, and has to
-// reach the target.
-func (c *Client) caughtUp(ctx context.Context, target uint64) (uint64, error) {
+// caughtUp returns the height of a node once that is up to date. One of an older release cannot tell, and has to reach the target.
+func (c *Client) caughtUp(ctx context.Context, node int, target uint64) (uint64, error) {
 	ctx, cancel := context.WithTimeout(ctx, patience(ctx, lookWait))
 	defer cancel()
-	s, err := c.FreshStatus(ctx, "")
-	if !olderNode(err) {
-		return s.Height, err
-	}
-	for err = nil; err == nil && s.Height < target; {
-		if err = pace.Sleep(ctx, minPause); err == nil {
-			err = c.get(ctx, "/v1/status", statusBounds, &s)
+	r, err := c.each[node].status(ctx, freshQuery)
+	if olderNode(err) {
+		for err = nil; err == nil && r.tip < target; {
+			if err = pace.Sleep(ctx, minPause); err == nil {
+				r, err = c.each[node].status(ctx, "")
+			}
 		}
 	}
-	return s.Height, err
+	if err == nil {
+		c.reports.keep(node, r)
+	}
+	return r.tip, err
 }
 
 // fit is vet without the comparison of heights.

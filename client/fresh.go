@@ -21,6 +21,8 @@ import (
 // of them lacks a certificate or an opening. The pauses between so many tries add up to 1.5 s.
 const freshTries = 6
 
+const freshQuery = "?fresh=true"
+
 // Fresh returns the height that the log had at some moment during the call. Every value that was acknowledged or read
 // before the call is in a block up to that height, so reading up to it is linearizable. Fresh adds no block to the log.
 // A client with several nodes relies on f+1 of them, so f faulty ones can make the height neither too low nor too high.
@@ -30,11 +32,8 @@ const freshTries = 6
 // 0.2.0 and earlier refuse with [api.CodeUnknownParameter].
 func (c *Client) Fresh(ctx context.Context) (height uint64, err error) {
 	ask := func(ctx context.Context, node *Client) (uint64, error) {
-		var s Status
-		if err := node.get(ctx, "/v1/status?fresh=true", statusBounds, &s); err != nil {
-			return 0, err
-		}
-		return s.Height, c.whole().bound.Load().check(s.Cluster)
+		r, err := node.status(ctx, freshQuery)
+		return r.tip, err
 	}
 	if len(c.each) < 2 {
 		return ask(ctx, c)
@@ -209,7 +208,7 @@ func (c *Client) freshly(path string) string {
 	case strings.Contains(path, "?"):
 		return path + "&fresh=true"
 	}
-	return path + "?fresh=true"
+	return path + freshQuery
 }
 
 // getFresh gets a document that is the same at all correct nodes that are up to date. With [Config].Fresh it is confirmed, and

@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/http"
+	"net/http/httptrace"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -44,7 +45,7 @@ func NewID() batch.ValueID { return birth{}.id(time.Now()) }
 // machine's clock: it contains the log's height. It contains the nodes' time instead if too few nodes agree on a
 // height, or if the cluster runs protocol version 0 or 1.
 //
-// Unless the client has made an id within the last second, NewID asks the nodes, and waits at most five seconds. If
+// Unless the nodes have sent their status within the last second, NewID asks them, and waits at most five seconds. If
 // none responds, it uses their last responses, or else this machine's clock.
 func (c *Client) NewID() batch.ValueID {
 	b, _ := c.birth(context.Background()) // a wrong birth gets a refusal, and never a repeat
@@ -105,6 +106,14 @@ type report struct {
 	err    error  // birth is empty then
 	hung   bool   // no answer came in time, so ids do not wait for the next one
 	came   time.Time
+	call   uint64 // [Client].calls when the request began
+	body   []byte
+}
+
+// document returns the status, as a copy that the caller may change.
+func (r report) document() (s Status) {
+	_ = json.Unmarshal(r.body, &s) // it was parsed before
+	return s
 }
 
 // reports has the last report of each node.
@@ -131,6 +140,26 @@ func (r *reports) of(node int) report {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return r.nodes[node].report
+}
+
+// keep records a status that a node has sent for another purpose, so that it need not be asked again.
+func (r *reports) keep(node int, got report) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if !got.came.Before(r.nodes[node].came) {
+		r.count++
+		got.serial = r.count
+		r.nodes[node].report = got
+		r.changed.Signal()
+	}
+}
+
+// lastReport returns the last report of the node or address that the client stands for.
+func (c *Client) lastReport() report {
+	if c.at != nil {
+		return c.at.group.reports.of(c.at.place)
+	}
+	return c.of.reports.of(c.index)
 }
 
 type reporter struct {
@@ -247,7 +276,7 @@ func (c *Client) askReport(i int, now time.Time) {
 		defer cancel()
 		var got report
 		err := c.each[i].spread(ctx, job{need: itself, hasty: true, ask: func(ctx context.Context, node *Client) (err error) {
-			got, err = node.report(ctx, c.now)
+			got, err = node.report(context.Background(), ctx, "") // so that the end of ctx is an ErrUnreachable
 			return err
 		}})
 		if err != nil && err == ctx.Err() { // of a tour
@@ -266,14 +295,19 @@ func (c *Client) askReport(i int, now time.Time) {
 	}()
 }
 
-// report asks the client's only node.
-func (c *Client) report(ctx context.Context, now func() time.Time) (report, error) {
-	req, err := http.NewRequestWithContext(ctx, http.MethodGet, c.nodes.own()+"/v1/status", http.NoBody)
+// report asks the client's only node. The request ends with attempt, and the error is the cause of ctx if that has ended.
+func (c *Client) report(ctx, attempt context.Context, query string) (report, error) {
+	var on *link
+	attempt = httptrace.WithClientTrace(context.WithValue(attempt, statusKey{}, true), &httptrace.ClientTrace{
+		GotConn: func(got httptrace.GotConnInfo) { on = linkOf(got.Conn) },
+	})
+	now, call := c.whole().now, c.whole().calls.Load()
+	req, err := http.NewRequestWithContext(attempt, http.MethodGet, c.nodes.own()+"/v1/status"+query, http.NoBody)
 	if err != nil {
 		return report{}, err
 	}
 	req.Header.Set("User-Agent", "abad")
-	resp, body, err := c.do(context.Background(), c.reads, req, statusBounds) // so that the end of ctx is an ErrUnreachable
+	resp, body, err := c.do(ctx, c.reads, req, statusBounds)
 	if err != nil {
 		return report{}, err
 	}
@@ -281,11 +315,12 @@ func (c *Client) report(ctx context.Context, now func() time.Time) (report, erro
 	if err := json.Unmarshal(body, &s); err != nil {
 		return report{}, c.protocol("its status: %w", err)
 	}
+	on.remember(peer{c.URL(), s.Cluster})
 	if err := c.whole().bound.Load().check(s.Cluster); err != nil {
 		return report{}, err
 	}
 	const most = 1 << 40 // far more than an id has room for, and far from an overflow
-	r := report{faulty: (s.Nodes - 1) / 3, standing: standingOf(s)}
+	r := report{faulty: (s.Nodes - 1) / 3, standing: standingOf(s), came: time.Now(), call: call, body: body}
 	r.unready = text.Hide(r.unready, c.whole().token)
 	r.byHeight, r.height = s.Rules >= 2 && s.IDTime == 0, min(s.Height, most)+min(s.Behind, most)
 	r.cutOff = s.Rules >= 2 && cutOff(s)

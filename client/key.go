@@ -285,19 +285,19 @@ func (c *Client) askAll(ctx context.Context, from *coin.PublicKey, rules bft.Rul
 // askKey asks the client's only node. If from is not nil, the node has to show that it leads to its key. Its log must have
 // these rules at least.
 func (c *Client) askKey(ctx context.Context, from *coin.PublicKey, rules bft.Rules) (v voice) {
-	status, err := c.status(ctx)
+	status, err := c.status(ctx, "")
 	if err != nil {
 		return voice{err: err}
 	}
-	if status.Rules < rules { // so are all nodes of releases that know no sealed values
-		return voice{era: status.Era, err: ErrOldRules}
+	if status.rules < rules { // so are all nodes of releases that know no sealed values
+		return voice{era: status.era, err: ErrOldRules}
 	}
 	eras, err := c.Eras(ctx)
 	if err != nil {
 		return voice{err: err}
 	}
 	if v.key, err = parseKey(eras.Key); err == nil {
-		v.quorum, err = bft.NewQuorum(status.Nodes)
+		v.quorum, err = bft.NewQuorum(status.nodes)
 	}
 	if err != nil {
 		return voice{err: c.protocol("its key: %w", err)}
@@ -307,6 +307,6 @@ func (c *Client) askKey(ctx context.Context, from *coin.PublicKey, rules bft.Rul
 			return voice{err: fmt.Errorf("%w: %s: %w", ErrNoKey, c.URL(), err)}
 		}
 	}
-	v.era = status.Era
+	v.era = status.era
 	return v
 }

@@ -194,11 +194,12 @@ func (c *Client) RawBlocks(ctx context.Context, from, values uint64, wait time.D
 // linearizable read. Unless nonce is empty, the node signs it together with its height. The client does not verify that
 // signature.
 func (c *Client) FreshStatus(ctx context.Context, nonce string) (Status, error) {
-	path := "/v1/status?fresh=true"
+	query := freshQuery
 	if nonce != "" {
-		path += "&nonce=" + url.QueryEscape(nonce)
+		query += "&nonce=" + url.QueryEscape(nonce)
 	}
-	return getting[Status](path, statusBounds)(ctx, c)
+	r, err := c.status(ctx, query)
+	return r.document(), err
 }
 
 var openingsBounds = bounds{16 << 10, 256}

@@ -28,8 +28,8 @@ func (c *Client) recheckToken(ctx context.Context) {
 // screen returns why a node would refuse any write, or else its standing. That is zero if it is unknown.
 func (c *Client) screen(ctx context.Context, node *Client) (standing, error) {
 	last := c.reports.of(node.index)
-	if at := node.at; at != nil && last.err == nil {
-		last = at.group.reports.of(at.place)
+	if last.err == nil {
+		last = node.lastReport()
 	}
 	if last.err != nil {
 		last.maxValue = c.commonLimit()

@@ -10,15 +10,28 @@ import (
 
 // Status returns the status of the node. With several addresses it is that of one that is ready, if there is any.
 func (c *Client) Status(ctx context.Context) (Status, error) {
-	return read(ctx, c, job{need: itself}, func(ctx context.Context, node *Client) (Status, error) { return node.status(ctx) })
+	call := c.whole().calls.Add(1)
+	return read(ctx, c, job{need: itself}, func(ctx context.Context, node *Client) (_ Status, err error) {
+		r := node.lastReport() // the tour may just have asked
+		if r.err != nil || r.call < call {
+			if r, err = node.status(ctx, ""); err != nil {
+				return Status{}, err
+			}
+		}
+		if c.of == nil {
+			c.reports.keep(node.index, r)
+		}
+		return r.document(), nil
+	})
 }
 
-// status asks the client's only node.
-func (c *Client) status(ctx context.Context) (s Status, err error) {
-	if err = c.get(ctx, "/v1/status", statusBounds, &s); err == nil {
-		err = c.whole().bound.Load().check(s.Cluster)
-	}
-	return s, err
+// status asks the client's first node, at any of its addresses.
+func (c *Client) status(ctx context.Context, query string) (r report, err error) {
+	err = c.spread(ctx, job{need: lasting, ask: func(ctx context.Context, node *Client) (err error) {
+		r, err = node.report(ctx, withProgress(ctx), query)
+		return err
+	}})
+	return r, err
 }
 
 // These are for monitoring. They are aliases for the types in package [api].

@@ -150,7 +150,9 @@ func (c *Client) submit(ctx context.Context, v batch.Value, wait time.Duration, 
 	if insist {
 		req.Header.Set(api.OwnIDHeader, "true")
 	}
-	resp, body, err := c.do(ctx, c.submits, req, bounds{maxReceipt, maxReceipt})
+	via, release := c.forSubmission()
+	defer release()
+	resp, body, err := c.do(ctx, via, req, bounds{maxReceipt, maxReceipt})
 	switch {
 	case err != nil:
 		return Receipt{}, err
@@ -184,7 +186,9 @@ func (c *Client) submitOrdered(ctx context.Context, values []batch.Value, wait t
 	if insist {
 		req.Header.Set(api.OwnIDHeader, "true")
 	}
-	resp, err := c.roundTrip(ctx, c.submits, req, api.StreamType)
+	via, release := c.forSubmission()
+	defer release()
+	resp, err := c.roundTrip(ctx, via, req, api.StreamType)
 	if err != nil {
 		return nil, err
 	}
