@@ -105,6 +105,8 @@ type Client struct {
 	lends bool        // see [Client.forSubmission]; that connection counts toward [Config].Connections
 	lent  atomic.Bool // a submission has it
 
+	straggler atomic.Pointer[straggler] // the last one, see [Client.do]
+
 	name      *hostName // of the first node; nil if the client does not choose among its addresses
 	at        *address  // nil unless the client stands for one of those
 	isGroup   bool      // each has those of a name
@@ -251,6 +253,9 @@ func (c *Client) Close() {
 
 func (c *Client) closeIdle() {
 	for _, node := range c.each {
+		if s := node.straggler.Load(); s != nil {
+			s.cancel(nil)
+		}
 		node.submits.CloseIdleConnections()
 		node.reads.CloseIdleConnections()
 	}

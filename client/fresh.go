@@ -72,8 +72,8 @@ func canvass[T any](ctx context.Context, c *Client, ask func(context.Context, *C
 	}
 	var asking sync.WaitGroup
 	defer asking.Wait()
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel()
+	ctx, cancel := context.WithCancelCause(context.WithValue(ctx, canvassKey{}, true))
+	defer cancel(errEnough)
 	type reply struct {
 		node   *Client
 		try    int

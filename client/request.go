@@ -63,8 +63,53 @@ func (c *Client) roundTrip(ctx context.Context, via *http.Client, req *http.Requ
 	return resp, nil
 }
 
+// canvassKey marks the context of a [canvass], which ends with [errEnough] when it needs no further answer.
+type canvassKey struct{}
+
+// straggler is a request whose answer nobody needs.
+type straggler struct {
+	ctx    context.Context
+	cancel context.CancelCauseFunc
+}
+
 // do sends a request and returns the whole answer.
+//
+// Canceling a request closes its connection, and a new one costs two round trips. So a request that a canvass no longer needs
+// gets a moment to finish in the background. There is only one of those for each node, since the node may hang.
 func (c *Client) do(ctx context.Context, via *http.Client, req *http.Request, most bounds) (*http.Response, []byte, error) {
+	wanted := req.Context()
+	if wanted.Value(canvassKey{}) == nil {
+		return c.exchange(ctx, via, req, most)
+	}
+	var (
+		s    straggler
+		resp *http.Response
+		body []byte
+		err  error
+	)
+	s.ctx, s.cancel = context.WithCancelCause(context.WithoutCancel(wanted))
+	done := make(chan struct{})
+	go func() {
+		defer close(done)
+		defer s.cancel(nil)
+		resp, body, err = c.exchange(ctx, via, req.WithContext(s.ctx), most)
+	}()
+	select {
+	case <-done:
+	case <-wanted.Done():
+		cause, last := context.Cause(wanted), c.straggler.Load()
+		if cause == errEnough && (last == nil || last.ctx.Err() != nil) && c.straggler.CompareAndSwap(last, &s) {
+			time.AfterFunc(straggle, func() { s.cancel(cause) })
+			return nil, nil, cause
+		}
+		s.cancel(cause)
+		<-done
+	}
+	return resp, body, err
+}
+
+// exchange is [Client.do] for a request that ends with its context.
+func (c *Client) exchange(ctx context.Context, via *http.Client, req *http.Request, most bounds) (*http.Response, []byte, error) {
 	resp, err := c.roundTrip(ctx, via, req, "")
 	if err != nil {
 		return nil, nil, err
