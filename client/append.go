@@ -81,6 +81,9 @@ func (c *Client) clusterID(ctx context.Context) (bft.Hash, error) {
 			return r.cluster, c.bound.Load().check(r.cluster)
 		}
 		r, err := node.status(ctx, "")
+		if err == nil {
+			c.reports.keep(node.index, r)
+		}
 		return r.cluster, err
 	})
 	if err == nil {
@@ -124,8 +127,9 @@ func (c *Client) AppendSigned(ctx context.Context, entries ...*topic.Signed) (re
 	c.recheckToken(ctx)
 	taken := false // a node may have them
 	invalidAt := map[int]bool{}
+	j := job{need: writing, retried: true, begun: new(c.reports.recent())} // the signature may just have taken the statuses
 	err = retrying(ctx, c, func() error {
-		receipts, err = read(ctx, c, job{need: writing, retried: true}, func(ctx context.Context, node *Client) ([]api.TopicReceipt, error) {
+		receipts, err = read(ctx, c, j, func(ctx context.Context, node *Client) ([]api.TopicReceipt, error) {
 			if err := c.screenEntries(ctx, node, entries); err != nil {
 				return nil, err
 			}
@@ -141,7 +145,7 @@ func (c *Client) AppendSigned(ctx context.Context, entries ...*topic.Signed) (re
 			}
 			return receipts, err
 		})
-		if err != nil || len(c.each) == 1 || !needsConfirmation(entries, receipts) {
+		if j.begun = nil; err != nil || len(c.each) == 1 || !needsConfirmation(entries, receipts) {
 			return err
 		}
 		after := slices.MaxFunc(receipts, func(a, b api.TopicReceipt) int { return cmp.Compare(a.Block, b.Block) }).Block

@@ -119,7 +119,7 @@ func (d *delivery) run(ctx context.Context) error {
 		}
 		d.last, pause = why, min(pause, r.backoff.Next())
 	}
-	for {
+	for round.begun = new(d.reports.recent()); ; round.begun = nil { // the id may just have taken the statuses
 		pause, hope, d.spent = maxRetryAfter, false, nil
 		err := d.tour(ctx, round)
 		switch {

@@ -57,3 +57,9 @@ func ReadEvents(r io.Reader, most int) (list []Event, err error) {
 		list = append(list, Event{ev.id, ev.name, string(ev.data)})
 	}
 }
+
+// Straggles reports whether a request that nobody needs is under way at a node.
+func (c *Client) Straggles(node int) bool {
+	s := c.each[node].straggler.Load()
+	return s != nil && s.ctx.Err() == nil
+}

@@ -135,6 +135,18 @@ func (r *reports) mark() uint64 {
 	return r.count
 }
 
+// recent returns a mark after which all reports are statuses of the last second.
+func (r *reports) recent() (mark uint64) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	for _, node := range r.nodes {
+		if node.err != nil || time.Since(node.came) >= reportAge {
+			mark = max(mark, node.serial)
+		}
+	}
+	return mark
+}
+
 // of returns the last report of a node.
 func (r *reports) of(node int) report {
 	r.mu.Lock()

@@ -105,6 +105,8 @@ func (c *Client) nextPage(ctx context.Context, checker *proof.TopicChecker, wait
 	if err := checker.Query.Check(); err != nil {
 		return api.TopicPage{}, err
 	}
+	// The key and the id can take statuses, which the tour need not ask for again.
+	j := job{begun: new(c.reports.mark())}
 	var cluster bft.Hash // a proof has its own
 	if checker.Key, err = c.keyOfPages(ctx); err == nil && checker.Key == nil {
 		cluster, err = c.clusterID(ctx)
@@ -112,13 +114,14 @@ func (c *Client) nextPage(ctx context.Context, checker *proof.TopicChecker, wait
 	if err != nil {
 		return api.TopicPage{}, err
 	}
-	asked, least, j := checker.Query.Parameters(), uint64(0), job{}
+	asked, least := checker.Query.Parameters(), uint64(0)
 	switch {
 	case wait > 0:
 		asked.Set("wait", wait.String())
-		j = job{need: news, retried: true}
+		j.need, j.retried = news, true
 	case c.fresh && len(c.each) == 1:
 		asked.Set("fresh", "true")
+		j.need = lasting // the node confirms that it is up to date
 	case c.fresh: // the proof shows that one node's page is up to date
 		if least, err = c.Fresh(ctx); err != nil {
 			return api.TopicPage{}, err

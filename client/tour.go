@@ -60,6 +60,7 @@ type job struct {
 	need need
 	ask  func(ctx context.Context, node *Client) error // errEnough ends the tour
 
+	begun   *uint64                                       // statuses count from this [reports.mark] on; nil: from the start of the tour
 	home    bool                                          // begin at [Config].URL, whose own view is the best answer
 	retried bool                                          // the caller starts another tour after an error that may pass
 	hasty   bool                                          // there are other nodes, so no address of this name is worth a long wait
@@ -80,6 +81,12 @@ func (c *Client) tour(ctx context.Context, j job) error {
 		return c.spread(ctx, j)
 	}
 	t := trip{Client: c, job: j, since: c.reports.mark(), failures: make([]error, len(c.each)), slow: -1}
+	if j.begun != nil {
+		t.since = *j.begun
+	}
+	if len(c.each) == 1 { // a status can only lead to a warning
+		t.since = c.reports.recent()
+	}
 	if !j.home {
 		t.first = int(c.nodes.at.Load())
 	}
