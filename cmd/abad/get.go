@@ -2,6 +2,7 @@ package main
 
 import (
 	"cmp"
+	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -11,6 +12,7 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"abad/api"
+	"abad/batch"
 	"abad/client"
 	"abad/internal/text"
 	"abad/proof"
@@ -52,8 +54,8 @@ func printValue(c *cli.Context) (err error) {
 		var e api.Entry
 		if name.at != nil && !c.Bool("id") {
 			e, err = node.GetAt(c.Context, *name.at)
-		} else if e, err = node.Get(c.Context, name.id); e.Block > 0 {
-			warnOfOthers(c, node, name.id)
+		} else {
+			e, err = getByID(c, node, name.id)
 		}
 		if errors.Is(err, proof.ErrOtherKey) {
 			e, err = sealedToAnEarlierKey(c, node, t, name)
@@ -77,6 +79,20 @@ func printValue(c *cli.Context) (err error) {
 		_, err = verbatim(c.App.Writer).Write(e.Value)
 		return err
 	})
+}
+
+// getByID is [client.Client.Get] with a warning if the id names several values. It asks for both at once.
+func getByID(c *cli.Context, node *client.Client, id batch.ValueID) (api.Entry, error) {
+	ctx, cancel := context.WithCancel(c.Context)
+	defer cancel()
+	others := make(chan bool)
+	go func() { others <- hasOthers(ctx, node, id) }()
+	e, err := node.Get(ctx, id)
+	if e.Block == 0 {
+		cancel()
+	}
+	warnOfOthers(c, <-others && e.Block > 0)
+	return e, err
 }
 
 // sealedToAnEarlierKey gets a value whose text the client cannot check with the present key alone.

@@ -100,13 +100,14 @@ func printLog(c *cli.Context) error {
 		_, err := fmt.Fprintf(out, "%d %d %s %s\n", e.Block, e.Index, e.ID, content(e))
 		return err
 	}
+	log := &tail{node: node}
 	read := func(from api.Position, limit int) error {
 		if c.Bool("follow") {
 			return followLog(c.Context, node, from, limit, func(e api.Entry) error {
 				return cmp.Or(write(e), out.Flush())
 			})
 		}
-		err := readLog(c.Context, node, from, limit, write)
+		err := readLog(c.Context, log, from, limit, write)
 		err = cmp.Or(out.Flush(), err) // one that both have is told once
 		if err == nil && count == 0 && !c.Bool("json") {
 			fmt.Fprintf(c.App.ErrWriter, "abad: the log has no values from %s on\n", c.String("from"))
@@ -114,7 +115,7 @@ func printLog(c *cli.Context) error {
 		return err
 	}
 	if last > 0 {
-		err = readNewest(c, node, last, func(from api.Position, found int) (bool, error) {
+		err = readNewest(c, log, last, func(from api.Position, found int) (bool, error) {
 			if !c.Bool("follow") {
 				limit = found // and not those that come meanwhile
 			}
@@ -172,9 +173,9 @@ func content(e api.Entry) string {
 
 // readLog passes values to each, from a position to the end of the log. limit is the
 // largest number of values. 0: no limit.
-func readLog(ctx context.Context, node *client.Client, from api.Position, limit int, each func(api.Entry) error) error {
+func readLog(ctx context.Context, log *tail, from api.Position, limit int, each func(api.Entry) error) error {
 	for left := limit; ; {
-		page, err := node.Page(ctx, from, left)
+		page, err := log.Page(ctx, from, left)
 		if err != nil {
 			return err
 		}

@@ -15,8 +15,8 @@ import (
 
 // readNewest calls read with the position of the last n values and their number. If the node prunes the first of them
 // before read has begun to print, it tries again with those that are left.
-func readNewest(c *cli.Context, node *client.Client, n int, read func(from api.Position, found int) (begun bool, err error)) error {
-	found, next, err := findNewest(c, node, n)
+func readNewest(c *cli.Context, log *tail, n int, read func(from api.Position, found int) (begun bool, err error)) error {
+	found, next, err := findNewest(c, log, n)
 	if err == nil && len(found) == 0 && c.Bool("follow") {
 		_, err = read(next, 0)
 	}
@@ -32,6 +32,41 @@ func readNewest(c *cli.Context, node *client.Client, n int, read func(from api.P
 		}
 	}
 	return err
+}
+
+// tail reads the log, and keeps a page that has its end, so that the newest values are fetched only once.
+type tail struct {
+	node *client.Client
+	from api.Position
+	kept *api.Page // from there on
+}
+
+// Page is [client.Client.Page].
+func (t *tail) Page(ctx context.Context, from api.Position, limit int) (api.Page, error) {
+	if t.kept == nil || from.Before(t.from) {
+		page, err := t.node.Page(ctx, from, limit)
+		if err == nil && page.End() {
+			t.from, t.kept = from, &page
+		}
+		return page, err
+	}
+	page := *t.kept
+	for len(page.Values) > 0 && page.Values[0].Position().Before(from) {
+		page.Values = page.Values[1:]
+	}
+	if 0 < limit && limit < len(page.Values) {
+		page.Values, page.Next = page.Values[:limit], page.Values[limit].Position()
+	}
+	return page, nil
+}
+
+// freshHeight is [client.Client.Fresh]. A linearizable read from about the last block on tells the height and has the values too.
+func (t *tail) freshHeight(ctx context.Context, about uint64) (uint64, error) {
+	page, err := t.Page(ctx, api.Position{Block: max(about, 1)}, 0)
+	if refused, is := errors.AsType[*client.Error](err); is && refused.Status < http.StatusInternalServerError { // that block may be pruned
+		return t.node.Fresh(ctx)
+	}
+	return page.Height, err
 }
 
 const pruningNote = "abad: this node is pruning its oldest values; starting at block %d\n"
@@ -52,11 +87,11 @@ func (l *lead) after(err error, from api.Position) (first uint64, pruned bool) {
 
 // findNewest returns the positions of the last n values, or of fewer if the node has no more, and the end of the log. Any
 // release can tell: it reads backwards, each time twice as many blocks.
-func findNewest(c *cli.Context, node *client.Client, n int) (found []api.Position, next api.Position, err error) {
-	status, err := currentStatus(c, node)
+func findNewest(c *cli.Context, log *tail, n int) (found []api.Position, next api.Position, err error) {
+	status, err := currentStatus(c, log.node)
 	if err == nil && c.Bool("fresh") {
 		status.Behind = 0
-		status.Height, err = node.Fresh(c.Context)
+		status.Height, err = log.freshHeight(c.Context, status.Height)
 	}
 	if err != nil {
 		return nil, next, err
@@ -71,7 +106,7 @@ func findNewest(c *cli.Context, node *client.Client, n int) (found []api.Positio
 		if end.Block-first.Block > blocks {
 			from.Block = end.Block - blocks
 		}
-		before, err := positions(c.Context, node, from, end)
+		before, err := positions(c.Context, log, from, end)
 		if refused, is := errors.AsType[*client.Error](err); is && refused.Status == http.StatusGone && first.Block < status.First {
 			first.Block = status.First
 			continue
@@ -103,9 +138,9 @@ func findNewest(c *cli.Context, node *client.Client, n int) (found []api.Positio
 }
 
 // positions returns those of the values from one position up to another.
-func positions(ctx context.Context, node *client.Client, from, end api.Position) (list []api.Position, err error) {
+func positions(ctx context.Context, log *tail, from, end api.Position) (list []api.Position, err error) {
 	for from.Before(end) {
-		page, err := node.Page(ctx, from, 0)
+		page, err := log.Page(ctx, from, 0)
 		if err != nil {
 			return nil, err
 		}

@@ -101,6 +101,9 @@ func TestLogLastWhileTheNodePrunes(t *testing.T) {
 				target = pruning
 			}
 			r.SetURL(target)
+			if r.In.URL.Path == "/v1/log" && !r.In.URL.Query().Has("limit") {
+				r.Out.URL.RawQuery += "&limit=100" // values that fit into one page are not read again
+			}
 		}})
 		defer proxy.Close()
 		args := []string{"--last", "1000"}

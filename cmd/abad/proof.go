@@ -1,6 +1,7 @@
 package main
 
 import (
+	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -145,14 +146,19 @@ func proofOf(c *cli.Context, node *client.Client, name valueArg) (api.Proof, err
 	case err == nil && name.at != nil:
 		fmt.Fprintf(c.App.ErrWriter, "abad: this is the value with the id %q, at %d.%d; for the value at that position, use --at\n", name.given, p.Block, p.Index)
 	case err == nil:
-		warnOfOthers(c, node, name.id)
+		warnOfOthers(c, hasOthers(c.Context, node, name.id))
 	}
 	return p, err
 }
 
-// warnOfOthers tells the user if an id names several values.
-func warnOfOthers(c *cli.Context, node *client.Client, id batch.ValueID) {
-	if v, err := node.Find(c.Context, id); err == nil && v.Others {
+// hasOthers reports whether an id is known to name several values.
+func hasOthers(ctx context.Context, node *client.Client, id batch.ValueID) bool {
+	v, err := node.Find(ctx, id)
+	return err == nil && v.Others
+}
+
+func warnOfOthers(c *cli.Context, others bool) {
+	if others {
 		fmt.Fprintln(c.App.ErrWriter, "abad: several values have this id, and this is the first one; refer to the others by position")
 	}
 }
