@@ -227,6 +227,11 @@ class Client:
                 if state.string("state") == "pending":
                     return None
                 at = Position(state.integer("block"), state.integer("index"))
+                # The node has that block now. Only another one behind the same address can lack it.
+                if query and (found := self._value_at(call, node, at, {})):
+                    if found.id != name:
+                        raise malformed("it is another value")
+                    return found
             item = parse_item(self._cluster.ask(call, node, f"/v1/log/{at}", query, MAX_PAGE))
         except Failure as failure:
             if _is_denial(failure):

@@ -163,9 +163,10 @@ class Cluster:
 
     # What the nodes say about themselves
 
-    def _report(self, node: Node) -> Report:
+    def _report(self, node: Node, early: bool) -> Report:
         wait = 3 * TURN if isinstance(node.report, Failure) and node.report.timed_out else TURN
-        with node.open("/v1/status", {}, {}, None, MAX_STATUS, wait, monotonic() + 4 * TURN) as (response, _):
+        # Nobody waits for an early one, so it leaves the open connection to the caller's request.
+        with node.open("/v1/status", {}, {}, None, MAX_STATUS, wait, monotonic() + 4 * TURN, spare=int(early)) as (response, _):
             s = Answer.parse(read(response, MAX_STATUS))
             if not s.integer("nodes"):
                 raise malformed("it is not a node's status")
@@ -187,10 +188,10 @@ class Cluster:
         cluster, follower = s.hex("cluster", 32).hex(), s.raw.get("node") == -1
         return Report(cluster, s.integer("nodes"), height, s.flag("ready"), follower, id_height, offset, rules, s.integer("max_value"))
 
-    def _refresh(self, node: Node) -> None:
+    def _refresh(self, node: Node, early: bool) -> None:
         report: Report | Failure
         try:
-            report = self._report(node)
+            report = self._report(node, early)
         except Failure as failure:
             report = failure
         except (ProofError, ValueError) as error:
@@ -219,7 +220,7 @@ class Cluster:
             for node in self.nodes:
                 if node.asked is None and node.came <= since + age / 2:  # a busy client never has to wait
                     node.asked = monotonic()
-                    Thread(target=self._refresh, args=(node,), name="abad status", daemon=True).start()
+                    Thread(target=self._refresh, args=(node, node.came > since), name="abad status", daemon=True).start()
             while True:
                 heard = self._reports(since)
                 awaited = [n for n in self.nodes if n.came <= since]
@@ -285,6 +286,11 @@ class Cluster:
         hangs = asked is not None and monotonic() - asked > STRAGGLE
         return not isinstance(report, Report) or not report.ready or hangs or (writing and report.follower)
 
+    def _settled(self) -> bool:
+        """Reports whether a read needs no new status: there is no other address to choose, and the request names the cluster."""
+        node, report = self.nodes[0], self.nodes[0].report
+        return not self.several and not node.has_choice() and isinstance(report, Report) and report.cluster == self._id
+
     def tour(self, call: Call, job: Callable[[Node], T], writing: bool = False) -> T:
         """Takes a job to one node after the other, in rounds, until one does it, enough refuse it, or the time is up."""
         failures: dict[Node, Failure] = {}
@@ -295,7 +301,8 @@ class Cluster:
             if self.closed.wait(max(min(due.values()) - monotonic(), 0)):
                 why = "the client is closed"
                 break
-            self.survey(call)
+            if writing or failures or not self._settled():
+                self.survey(call)
             began, order = monotonic(), self.nodes[self._first :] + self.nodes[: self._first]
             node = min((n for n in order if n in due), key=lambda n: (max(due[n], began), tries[n], self._unfit(n, writing)))
             if began >= call.deadline and failures:
@@ -457,6 +464,8 @@ class Cluster:
 
     def cluster_id(self, call: Call) -> str:
         """One node's word is not enough, or it could have entries signed for another cluster."""
+        if not self._id:
+            self.survey(call)  # the statuses usually settle it
         self._id = self._id or self.confirm(call, lambda node: self.ask(call, node, "/v1/status", {}, MAX_STATUS).hex("cluster", 32).hex())
         return self._id
 

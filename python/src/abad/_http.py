@@ -141,9 +141,13 @@ class Endpoint:
         for connection in idle:
             connection.close()
 
-    def _connect(self, wait: float, deadline: float) -> HTTPConnection:
+    def has_choice(self) -> bool:
+        """Reports whether the name has several IP addresses."""
+        return bool(self._ip)
+
+    def _connect(self, wait: float, deadline: float, spare: int) -> HTTPConnection:
         with self._lock:
-            while self._idle:
+            while len(self._idle) > spare:
                 if (idle := self._idle.pop()).is_connected:
                     return idle
                 idle.close()
@@ -189,9 +193,13 @@ class Endpoint:
         most: int,
         wait: float,
         deadline: float,
+        spare: int = 0,
     ) -> Iterator[tuple[HTTPResponse, Meter]]:
-        """Yields a response of status 200. The node may be silent for `wait` seconds, and send `most` bytes."""
-        connection, reusable, meters = self._connect(wait, deadline), False, []
+        """Yields a response of status 200. The node may be silent for `wait` seconds, and send `most` bytes.
+
+        The request leaves `spare` idle connections to others.
+        """
+        connection, reusable, meters = self._connect(wait, deadline, spare), False, []
 
         def metered(sock: socket.socket, **options: str) -> http.client.HTTPResponse:
             meters.append(Meter(sock, wait + min(len(body or b"") / SLOW_LINK, MAX_DRAIN), deadline, most + MAX_HEAD))
@@ -206,10 +214,9 @@ class Endpoint:
             with suppress(BrokenPipeError, ConnectionResetError):  # the node may have answered early
                 connection.request("GET" if body is None else "POST", url, pieces, headers, preload_content=False, decode_content=False)
             response = connection.getresponse()
-            if response.status == 202:
-                raise Failure("the value is not in a block yet", "pending", passing=True)
             if response.status != 200:
-                raise _refusal(response)
+                refusal, reusable = _refusal(response), response.isclosed() and response.length_remaining == 0
+                raise refusal
             yield response, meters[0]
             reusable = response.isclosed()
         except (OSError, HTTPError, http.client.HTTPException, ValueError) as error:
@@ -217,8 +224,9 @@ class Endpoint:
             self.close()  # the others are probably dead too
             raise _unreachable(error, sent=True) from None
         except Failure as failure:
-            if failure.status not in (404, 409, 429):  # these say nothing against the node
+            if failure.status not in (404, 409, 422, 429) and self.has_choice():  # these say nothing against the node
                 self.move_on(connection.host)
+                reusable = False
             raise
         finally:
             with self._lock:
@@ -248,6 +256,8 @@ def read(response: HTTPResponse, most: int) -> bytes:
 
 
 def _refusal(response: HTTPResponse) -> Failure:
+    if response.status == 202:
+        return Failure("the value is not in a block yet", "pending", passing=True)
     try:
         return Answer.parse(read(response, MAX_HEAD)).refusal(response.status, response.headers.get("Retry-After", ""))
     except Failure:
