@@ -124,8 +124,8 @@ gger than state");for(let u=0;u<f;u++)c.setUint32(4*u,l[u],s)}digest(){let{buffe
 r}_cloneInto(t){t||(t=new this.constructor),t.set(...this.get());let{blockLen:n,buffer:r,length:o,finished:s,destroyed:i,pos:c}=this;return t.destroyed=i,t.finished=
 s,t.length=o,t.pos=c,o%n&&t.buffer.set(r),t}clone(){return this._cloneInto()}},ne=Uint32Array.from([1779033703,3144134277,1013904242,2773480762,1359893119,2600822924,
 528734635,1541459225]);var lt=Uint32Array.from([1779033703,4089235720,3144134277,2227873595,1013904242,4271175723,2773480762,1595750129,1359893119,2917565137,2600822924,725511199,528734635,
-4215389547,1541459225,327033209]);var zn=BigInt(4294967295),_s=BigInt(32);function ta(e,t=!1){return t?{h:Number(e&zn),l:Number(e>>_s&zn)}:{h:Number(e>>_s&zn)|0,l:Number(e&zn)|0}}function Ts(e,t=!1){
-let n=e.length,r=new Uint32Array(n),o=new Uint32Array(n);for(let s=0;s<n;s++){let{h:i,l:c}=ta(e[s],t);[r[s],o[s]]=[i,c]}return[r,o]}var zr=(e,t,n)=>e>>>n,Fr=(e,t,n)=>e<<32-n|t>>>n,Ce=(e,t,n)=>e>>>n|t<<32-n,De=(e,t,n)=>e<<32-n|t>>>n,mn=(e,t,n)=>e<<64-n|t>>>n-32,bn=(e,t,n)=>e>>>n-32|t<<64-n;function Wt(e,t,n,r){let o=(t>>>0)+(r>>>0);return{h:e+n+(o/2**32|0)|0,l:o|0}}var Os=(e,t,n)=>(e>>>0)+(t>>>0)+(n>>>0),ks=(e,t,n,r)=>t+n+r+(e/2**32|0)|0,Is=(e,t,n,r)=>(e>>>
+4215389547,1541459225,327033209]);var Fn=BigInt(4294967295),_s=BigInt(32);function ta(e,t=!1){return t?{h:Number(e&Fn),l:Number(e>>_s&Fn)}:{h:Number(e>>_s&Fn)|0,l:Number(e&Fn)|0}}function Ts(e,t=!1){
+let n=e.length,r=new Uint32Array(n),o=new Uint32Array(n);for(let s=0;s<n;s++){let{h:i,l:c}=ta(e[s],t);[r[s],o[s]]=[i,c]}return[r,o]}var Fr=(e,t,n)=>e>>>n,zr=(e,t,n)=>e<<32-n|t>>>n,Ce=(e,t,n)=>e>>>n|t<<32-n,De=(e,t,n)=>e<<32-n|t>>>n,mn=(e,t,n)=>e<<64-n|t>>>n-32,bn=(e,t,n)=>e>>>n-32|t<<64-n;function Wt(e,t,n,r){let o=(t>>>0)+(r>>>0);return{h:e+n+(o/2**32|0)|0,l:o|0}}var Os=(e,t,n)=>(e>>>0)+(t>>>0)+(n>>>0),ks=(e,t,n,r)=>t+n+r+(e/2**32|0)|0,Is=(e,t,n,r)=>(e>>>
 0)+(t>>>0)+(n>>>0)+(r>>>0),Ns=(e,t,n,r,o)=>t+n+r+o+(e/2**32|0)|0,Us=(e,t,n,r,o)=>(e>>>0)+(t>>>0)+(n>>>0)+(r>>>0)+(o>>>0),Rs=(e,t,n,r,o,s)=>t+n+r+o+s+(e/2**32|0)|
 0;var na=Uint32Array.from([1116352408,1899447441,3049323471,3921009573,961987163,1508970993,2453635748,2870763221,3624381080,310598401,607225278,1426881987,1925078388,
 2162078206,2614888103,3248222580,3835390401,4022224774,264347078,604807628,770255983,1249150122,1555081692,1996064986,2554220882,2821834349,2952996808,3210313671,
@@ -153,24 +153,24 @@ Dh=lt[6]|0,this.Dl=lt[7]|0,this.Eh=lt[8]|0,this.El=lt[9]|0,this.Fh=lt[10]|0,this
 let{Ah:t,Al:n,Bh:r,Bl:o,Ch:s,Cl:i,Dh:c,Dl:a,Eh:f,El:l,Fh:u,Fl:d,Gh:h,Gl:p,Hh:m,Hl:y}=this;return[t,n,r,o,s,i,c,a,f,l,u,d,h,p,m,y]}set(t,n,r,o,s,i,c,a,f,l,u,d,h,p,m,y){
 this.Ah=t|0,this.Al=n|0,this.Bh=r|0,this.Bl=o|0,this.Ch=s|0,this.Cl=i|0,this.Dh=c|0,this.Dl=a|0,this.Eh=f|0,this.El=l|0,this.Fh=u|0,this.Fl=d|0,this.Gh=h|0,this.
 Gl=p|0,this.Hh=m|0,this.Hl=y|0}process(t,n){for(let g=0;g<16;g++,n+=4)ge[g]=t.getUint32(n),ye[g]=t.getUint32(n+=4);for(let g=16;g<80;g++){let E=ge[g-15]|0,S=ye[g-
-15]|0,O=Ce(E,S,1)^Ce(E,S,8)^zr(E,S,7),_=De(E,S,1)^De(E,S,8)^Fr(E,S,7),U=ge[g-2]|0,B=ye[g-2]|0,T=Ce(U,B,19)^mn(U,B,61)^zr(U,B,6),L=De(U,B,19)^bn(U,B,61)^Fr(U,B,6),
+15]|0,O=Ce(E,S,1)^Ce(E,S,8)^Fr(E,S,7),_=De(E,S,1)^De(E,S,8)^zr(E,S,7),U=ge[g-2]|0,B=ye[g-2]|0,T=Ce(U,B,19)^mn(U,B,61)^Fr(U,B,6),L=De(U,B,19)^bn(U,B,61)^zr(U,B,6),
 I=Is(_,L,ye[g-7],ye[g-16]),x=Ns(I,O,T,ge[g-7],ge[g-16]);ge[g]=x|0,ye[g]=I|0}let{Ah:r,Al:o,Bh:s,Bl:i,Ch:c,Cl:a,Dh:f,Dl:l,Eh:u,El:d,Fh:h,Fl:p,Gh:m,Gl:y,Hh:b,Hl:w}=this;
 for(let g=0;g<80;g++){let E=Ce(u,d,14)^Ce(u,d,18)^mn(u,d,41),S=De(u,d,14)^De(u,d,18)^bn(u,d,41),O=u&h^~u&m,_=d&p^~d&y,U=Us(w,S,_,oa[g],ye[g]),B=Rs(U,b,E,O,ra[g],
 ge[g]),T=U|0,L=Ce(r,o,28)^mn(r,o,34)^mn(r,o,39),I=De(r,o,28)^bn(r,o,34)^bn(r,o,39),x=r&s^r&c^s&c,v=o&i^o&a^i&a;b=m|0,w=y|0,m=h|0,y=p|0,h=u|0,p=d|0,{h:u,l:d}=Wt(
 f|0,l|0,B|0,T|0),f=c|0,l=a|0,c=s|0,a=i|0,s=r|0,i=o|0;let N=Os(T,I,v);r=ks(N,B,L,x),o=N|0}({h:r,l:o}=Wt(this.Ah|0,this.Al|0,r|0,o|0)),{h:s,l:i}=Wt(this.Bh|0,this.
 Bl|0,s|0,i|0),{h:c,l:a}=Wt(this.Ch|0,this.Cl|0,c|0,a|0),{h:f,l}=Wt(this.Dh|0,this.Dl|0,f|0,l|0),{h:u,l:d}=Wt(this.Eh|0,this.El|0,u|0,d|0),{h,l:p}=Wt(this.Fh|0,this.
 Fl|0,h|0,p|0),{h:m,l:y}=Wt(this.Gh|0,this.Gl|0,m|0,y|0),{h:b,l:w}=Wt(this.Hh|0,this.Hl|0,b|0,w|0),this.set(r,o,s,i,c,a,f,l,u,d,h,p,m,y,b,w)}roundClean(){Re(ge,ye)}destroy(){
-Re(this.buffer),this.set(0,0,0,0,0,0,0,0,0,0,0,0,0,0,0,0)}};var gn=Gr(()=>new Vr);var qe=Gr(()=>new Kr);var Yr=BigInt(0),Fn=BigInt(1);function Me(e,t=""){if(typeof e!="boolean"){let n=t&&`"${t}"`;throw new Error(n+"expected boolean, got type="+typeof e)}return e}function we(e,t,n=""){let r=Yt(
+Re(this.buffer),this.set(0,0,0,0,0,0,0,0,0,0,0,0,0,0,0,0)}};var gn=Gr(()=>new Vr);var qe=Gr(()=>new Kr);var Yr=BigInt(0),zn=BigInt(1);function Me(e,t=""){if(typeof e!="boolean"){let n=t&&`"${t}"`;throw new Error(n+"expected boolean, got type="+typeof e)}return e}function we(e,t,n=""){let r=Yt(
 e),o=e?.length,s=t!==void 0;if(!r||s&&o!==t){let i=n&&`"${n}" `,c=s?` of length ${t}`:"",a=r?`length=${o}`:`type=${typeof e}`;throw new Error(i+"expected Uint8A\
 rray"+c+", got "+a)}return e}function Cs(e){if(typeof e!="string")throw new Error("hex string expected, got "+typeof e);return e===""?Yr:BigInt("0x"+e)}function pt(e){return Cs(Z(e))}function wt(e){
 return tt(e),Cs(Z(Uint8Array.from(e).reverse()))}function et(e,t){return Le(e.toString(16).padStart(t*2,"0"))}function Xr(e,t){return et(e,t).reverse()}function J(e,t,n){let r;if(typeof t=="string")try{r=Le(t)}catch(s){throw new Error(e+" must be hex string or Uint8Array, cause: "+s)}else if(Yt(t))r=Uint8Array.
 from(t);else throw new Error(e+" must be hex string or Uint8Array");let o=r.length;if(typeof n=="number"&&o!==n)throw new Error(e+" of length "+n+" expected, go\
 t "+o);return r}function G(e,t){if(e.length!==t.length)return!1;let n=0;for(let r=0;r<e.length;r++)n|=e[r]^t[r];return n===0}function Wr(e){return Uint8Array.from(
 e)}var jr=e=>typeof e=="bigint"&&Yr<=e;function Qr(e,t,n){return jr(e)&&jr(t)&&jr(n)&&t<=e&&e<n}function Vn(e,t,n,r){if(!Qr(t,n,r))throw new Error("expected valid "+
-e+": "+n+" <= n < "+r+", got "+t)}function re(e){let t;for(t=0;e>Yr;e>>=Fn,t+=1);return t}function Ds(e,t){return e>>BigInt(t)&Fn}var Ht=e=>(Fn<<BigInt(e))-Fn;function qs(e){return typeof e=="function"&&Number.isSafeInteger(e.outputLen)}function oe(e,t,n={}){if(!e||typeof e!="object")throw new Error("expected valid op\
+e+": "+n+" <= n < "+r+", got "+t)}function re(e){let t;for(t=0;e>Yr;e>>=zn,t+=1);return t}function Ds(e,t){return e>>BigInt(t)&zn}var Ht=e=>(zn<<BigInt(e))-zn;function qs(e){return typeof e=="function"&&Number.isSafeInteger(e.outputLen)}function oe(e,t,n={}){if(!e||typeof e!="object")throw new Error("expected valid op\
 tions object");function r(o,s,i){let c=e[o];if(i&&c===void 0)return;let a=typeof c;if(a!==s||c===null)throw new Error(`param "${o}" is invalid: expected ${s}, g\
 ot ${a}`)}Object.entries(t).forEach(([o,s])=>r(o,s,!1)),Object.entries(n).forEach(([o,s])=>r(o,s,!0))}var Xe=()=>{throw new Error("not implemented")};function xe(e){
-let t=new WeakMap;return(n,...r)=>{let o=t.get(n);if(o!==void 0)return o;let s=e(n,...r);return t.set(n,s),s}}var W=new Uint8Array,M=(...e)=>Y(...e.map(t=>typeof t=="string"?Xt(t):t)),z=(...e)=>gn(M(...e)),St=e=>new DataView(e.buffer,e.byteOffset,e.length);function Qt(e){
+let t=new WeakMap;return(n,...r)=>{let o=t.get(n);if(o!==void 0)return o;let s=e(n,...r);return t.set(n,s),s}}var W=new Uint8Array,M=(...e)=>Y(...e.map(t=>typeof t=="string"?Xt(t):t)),F=(...e)=>gn(M(...e)),St=e=>new DataView(e.buffer,e.byteOffset,e.length);function Qt(e){
 let t=new Uint8Array(8);return St(t).setBigUint64(0,BigInt(e)),t}function Pt(e){try{return Le(e)}catch{return null}}function Ee(e){let n="";for(let r=0;r<e.length;r+=
 12288)n+=btoa(String.fromCharCode(...e.subarray(r,r+12288)));return n}var Ms=new Int8Array(128).fill(-1);[..."ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwx\
 yz0123456789+/"].forEach((e,t)=>Ms[e.charCodeAt(0)]=t);function He(e){if(e.length%4!==0)return null;let t=e.length-(e.endsWith("==")?2:e.endsWith("=")?1:0),n=new Uint8Array(
@@ -182,12 +182,12 @@ han needed"),o===8?s:Number(s)}elements(t){let n=this.accept(Zs)?0:this.head(ca)
 t,n);r.need(t.length<=sa,"more than 16 MiB");let o=e(r);return r.need(r.at===t.length,"bytes are left over"),o}var Be=e=>BigInt(e.head(to)),Kn=e=>t=>{let n=t.head(
 to);return t.need(n<2**e,"a number is too large"),Number(n)};function Gs(e){return e.accept(la)?!0:(e.need(e.accept(fa),"wrong type"),!1)}function ot(e){if(e.accept(
 Zs))return W;let t=e.head(ia),n=e.at;return e.skip(t),e.data.subarray(n,e.at)}function mt(e){let t=ot(e);return e.need(t.length===32,"a hash does not have 32 by\
-tes"),t}function zs(e){let t=mt(e);return e.need(t.some(Boolean),"a hash is zero and not left out"),t}var $t=(e,t=$s)=>n=>{let r=[];for(let o=n.elements(t);o>0;o--)
-r.push(e(n));return r};function Fs(e){for(let t=e.elements($s);t>0;t--)e.need(e.head(e.data[e.at]>>5===Hs?Hs:to)<2**63,"a number is too large")}var ua=e=>!e||typeof e==
+tes"),t}function Fs(e){let t=mt(e);return e.need(t.some(Boolean),"a hash is zero and not left out"),t}var $t=(e,t=$s)=>n=>{let r=[];for(let o=n.elements(t);o>0;o--)
+r.push(e(n));return r};function zs(e){for(let t=e.elements($s);t>0;t--)e.need(e.head(e.data[e.at]>>5===Hs?Hs:to)<2**63,"a number is too large")}var ua=e=>!e||typeof e==
 "object"&&"length"in e&&e.length===0;function At(e,t={}){let n=Object.entries(e);return r=>{let o=r.at,s={},i=Number(r.head(aa));return n.forEach(([c,a],f)=>{i>
 0&&r.accept(c==="format"?Ps:f)?(i--,s[c]=a(r),c in t&&r.need(!ua(s[c]),`${c} is empty and not left out`)):(c in t||r.need(!1,`${c} is missing`),s[c]=t[c])}),r.need(
-i===0,r.data[r.at]===Ps?eo:"unknown key"),s.encoded=r.data.subarray(o,r.at),s}}var Xn=4096,ve=At({version:Kn(16),cluster:mt,era:Be,height:Be,previous:mt,time:Be,accepted:Fs,root:mt,values:Be,roster:mt,next:zs,last:Gs},{next:W,last:!1}),Wn=e=>M(
-"abad/block/v1",z(e.encoded)),Qn=({digest:e,skip:t})=>t.length===0?e:z(e,t),Jn=e=>z(Uint8Array.of(0),e),yn=(e,t)=>z(Uint8Array.of(1),e,t),Vs=e=>2**(31-Math.clz32(
+i===0,r.data[r.at]===Ps?eo:"unknown key"),s.encoded=r.data.subarray(o,r.at),s}}var Xn=4096,ve=At({version:Kn(16),cluster:mt,era:Be,height:Be,previous:mt,time:Be,accepted:zs,root:mt,values:Be,roster:mt,next:Fs,last:Gs},{next:W,last:!1}),Wn=e=>M(
+"abad/block/v1",F(e.encoded)),Qn=({digest:e,skip:t})=>t.length===0?e:F(e,t),Jn=e=>F(Uint8Array.of(0),e),yn=(e,t)=>F(Uint8Array.of(1),e,t),Vs=e=>2**(31-Math.clz32(
 e-1));function jn(e){if(e.length===1)return Jn(e[0]);let t=Vs(e.length);return yn(jn(e.slice(0,t)),jn(e.slice(t)))}function Yn(e,t,n,r){if(n===1)return r.length===
 0?Jn(e):null;if(r.length===0)return null;let o=Vs(n),s=r[r.length-1],i=r.slice(0,-1),c=t<o?Yn(e,t,o,i):Yn(e,t-o,n-o,i);return c&&(t<o?yn(c,s):yn(s,c))}var xt=BigInt(0),ct=BigInt(1),Pe=BigInt(2),js=BigInt(3),Ys=BigInt(4),Xs=BigInt(5),da=BigInt(7),Ws=BigInt(8),ha=BigInt(9),Qs=BigInt(16);function Q(e,t){let n=e%t;
 return n>=xt?n:t+n}function Zt(e,t,n){let r=e;for(;t-- >xt;)r*=r,r%=n;return r}function Ks(e,t){if(e===xt)throw new Error("invert: expected non-zero number");if(t<=xt)throw new Error(
@@ -262,17 +262,17 @@ r=e.fromBytes(o)}catch{throw new Error(`invalid private key: expected ui8a of si
 e key: out of range [1..N-1]");return r}function Ta(e,t={}){let n=nr("weierstrass",e,t),{Fp:r,Fn:o}=n,s=n.CURVE,{h:i,n:c}=s;oe(t,{},{allowInfinityPoint:"boolean",
 clearCofactor:"function",isTorsionFree:"function",fromBytes:"function",toBytes:"function",endo:"object",wrapPrivateKey:"boolean"});let{endo:a}=t;if(a&&(!r.is0(s.
 a)||typeof a.beta!="bigint"||!Array.isArray(a.basises)))throw new Error('invalid endo: expected "beta": bigint and "basises": array');let f=Ia(r,o);function l(){
-if(!r.isOdd)throw new Error("compression is not supported: Field does not have .isOdd()")}function u(I,x,v){let{x:N,y:q}=x.toAffine(),F=r.toBytes(N);if(Me(v,"is\
-Compressed"),v){l();let k=!r.isOdd(q);return Y(Oa(k),F)}else return Y(Uint8Array.of(4),F,r.toBytes(q))}function d(I){we(I,void 0,"Point");let{publicKey:x,publicKeyUncompressed:v}=f,
-N=I.length,q=I[0],F=I.subarray(1);if(N===x&&(q===2||q===3)){let k=r.fromBytes(F);if(!r.isValid(k))throw new Error("bad point: is not on curve, wrong x");let R=m(
+if(!r.isOdd)throw new Error("compression is not supported: Field does not have .isOdd()")}function u(I,x,v){let{x:N,y:q}=x.toAffine(),z=r.toBytes(N);if(Me(v,"is\
+Compressed"),v){l();let k=!r.isOdd(q);return Y(Oa(k),z)}else return Y(Uint8Array.of(4),z,r.toBytes(q))}function d(I){we(I,void 0,"Point");let{publicKey:x,publicKeyUncompressed:v}=f,
+N=I.length,q=I[0],z=I.subarray(1);if(N===x&&(q===2||q===3)){let k=r.fromBytes(z);if(!r.isValid(k))throw new Error("bad point: is not on curve, wrong x");let R=m(
 k),C;try{C=r.sqrt(R)}catch(ft){let rt=ft instanceof Error?": "+ft.message:"";throw new Error("bad point: is not on curve, sqrt error"+rt)}l();let P=r.isOdd(C);return(q&
-1)===1!==P&&(C=r.neg(C)),{x:k,y:C}}else if(N===v&&q===4){let k=r.BYTES,R=r.fromBytes(F.subarray(0,k)),C=r.fromBytes(F.subarray(k,k*2));if(!y(R,C))throw new Error(
+1)===1!==P&&(C=r.neg(C)),{x:k,y:C}}else if(N===v&&q===4){let k=r.BYTES,R=r.fromBytes(z.subarray(0,k)),C=r.fromBytes(z.subarray(k,k*2));if(!y(R,C))throw new Error(
 "bad point: is not on curve");return{x:R,y:C}}else throw new Error(`bad point: got length ${N}, expected compressed=${x} or uncompressed=${v}`)}let h=t.toBytes||
 u,p=t.fromBytes||d;function m(I){let x=r.sqr(I),v=r.mul(x,I);return r.add(r.add(v,r.mul(I,s.a)),s.b)}function y(I,x){let v=r.sqr(x),N=m(I);return r.eql(v,N)}if(!y(
 s.Gx,s.Gy))throw new Error("bad curve params: generator point");let b=r.mul(r.pow(s.a,en),uo),w=r.mul(r.sqr(s.b),BigInt(27));if(r.is0(r.add(b,w)))throw new Error(
 "bad curve params: a or b");function g(I,x,v=!1){if(!r.isValid(x)||v&&r.is0(x))throw new Error(`bad point coordinate ${I}`);return x}function E(I){if(!(I instanceof
 B))throw new Error("ProjectivePoint expected")}function S(I){if(!a||!a.basises)throw new Error("no endo");return _a(I,a.basises,o.ORDER)}let O=xe((I,x)=>{let{X:v,
-Y:N,Z:q}=I;if(r.eql(q,r.ONE))return{x:v,y:N};let F=I.is0();x==null&&(x=F?r.ONE:r.inv(q));let k=r.mul(v,x),R=r.mul(N,x),C=r.mul(q,x);if(F)return{x:r.ZERO,y:r.ZERO};
+Y:N,Z:q}=I;if(r.eql(q,r.ONE))return{x:v,y:N};let z=I.is0();x==null&&(x=z?r.ONE:r.inv(q));let k=r.mul(v,x),R=r.mul(N,x),C=r.mul(q,x);if(z)return{x:r.ZERO,y:r.ZERO};
 if(!r.eql(C,r.ONE))throw new Error("invZ was invalid");return{x:k,y:R}}),_=xe(I=>{if(I.is0()){if(t.allowInfinityPoint&&!r.is0(I.Y))return;throw new Error("bad p\
 oint: ZERO")}let{x,y:v}=I.toAffine();if(!r.isValid(x)||!r.isValid(v))throw new Error("bad point: x or y not field elements");if(!y(x,v))throw new Error("bad poi\
 nt: equation left != right");if(!I.isTorsionFree())throw new Error("bad point: not in prime-order subgroup");return!0});function U(I,x,v,N,q){return v=new B(r.mul(
@@ -281,19 +281,19 @@ let{x:v,y:N}=x||{};if(!x||!r.isValid(v)||!r.isValid(N))throw new Error("invalid 
 return r.is0(v)&&r.is0(N)?B.ZERO:new B(v,N,r.ONE)}static fromBytes(x){let v=B.fromAffine(p(we(x,void 0,"point")));return v.assertValidity(),v}static fromHex(x){
 return B.fromBytes(J("pointHex",x))}get x(){return this.toAffine().x}get y(){return this.toAffine().y}precompute(x=8,v=!0){return L.createCache(this,x),v||this.
 multiply(en),this}assertValidity(){_(this)}hasEvenY(){let{y:x}=this.toAffine();if(!r.isOdd)throw new Error("Field doesn't support isOdd");return!r.isOdd(x)}equals(x){
-E(x);let{X:v,Y:N,Z:q}=this,{X:F,Y:k,Z:R}=x,C=r.eql(r.mul(v,R),r.mul(F,q)),P=r.eql(r.mul(N,R),r.mul(k,q));return C&&P}negate(){return new B(this.X,r.neg(this.Y),
-this.Z)}double(){let{a:x,b:v}=s,N=r.mul(v,en),{X:q,Y:F,Z:k}=this,R=r.ZERO,C=r.ZERO,P=r.ZERO,$=r.mul(q,q),ft=r.mul(F,F),rt=r.mul(k,k),X=r.mul(q,F);return X=r.add(
+E(x);let{X:v,Y:N,Z:q}=this,{X:z,Y:k,Z:R}=x,C=r.eql(r.mul(v,R),r.mul(z,q)),P=r.eql(r.mul(N,R),r.mul(k,q));return C&&P}negate(){return new B(this.X,r.neg(this.Y),
+this.Z)}double(){let{a:x,b:v}=s,N=r.mul(v,en),{X:q,Y:z,Z:k}=this,R=r.ZERO,C=r.ZERO,P=r.ZERO,$=r.mul(q,q),ft=r.mul(z,z),rt=r.mul(k,k),X=r.mul(q,z);return X=r.add(
 X,X),P=r.mul(q,k),P=r.add(P,P),R=r.mul(x,P),C=r.mul(N,rt),C=r.add(R,C),R=r.sub(ft,C),C=r.add(ft,C),C=r.mul(R,C),R=r.mul(X,R),P=r.mul(N,P),rt=r.mul(x,rt),X=r.sub(
-$,rt),X=r.mul(x,X),X=r.add(X,P),P=r.add($,$),$=r.add(P,$),$=r.add($,rt),$=r.mul($,X),C=r.add(C,$),rt=r.mul(F,k),rt=r.add(rt,rt),$=r.mul(rt,X),R=r.sub(R,$),P=r.mul(
-rt,ft),P=r.add(P,P),P=r.add(P,P),new B(R,C,P)}add(x){E(x);let{X:v,Y:N,Z:q}=this,{X:F,Y:k,Z:R}=x,C=r.ZERO,P=r.ZERO,$=r.ZERO,ft=s.a,rt=r.mul(s.b,en),X=r.mul(v,F),
-qt=r.mul(N,k),Mt=r.mul(q,R),Ye=r.add(v,N),yt=r.add(F,k);Ye=r.mul(Ye,yt),yt=r.add(X,qt),Ye=r.sub(Ye,yt),yt=r.add(v,q);let jt=r.add(F,R);return yt=r.mul(yt,jt),jt=
+$,rt),X=r.mul(x,X),X=r.add(X,P),P=r.add($,$),$=r.add(P,$),$=r.add($,rt),$=r.mul($,X),C=r.add(C,$),rt=r.mul(z,k),rt=r.add(rt,rt),$=r.mul(rt,X),R=r.sub(R,$),P=r.mul(
+rt,ft),P=r.add(P,P),P=r.add(P,P),new B(R,C,P)}add(x){E(x);let{X:v,Y:N,Z:q}=this,{X:z,Y:k,Z:R}=x,C=r.ZERO,P=r.ZERO,$=r.ZERO,ft=s.a,rt=r.mul(s.b,en),X=r.mul(v,z),
+qt=r.mul(N,k),Mt=r.mul(q,R),Ye=r.add(v,N),yt=r.add(z,k);Ye=r.mul(Ye,yt),yt=r.add(X,qt),Ye=r.sub(Ye,yt),yt=r.add(v,q);let jt=r.add(z,R);return yt=r.mul(yt,jt),jt=
 r.add(X,Mt),yt=r.sub(yt,jt),jt=r.add(N,q),C=r.add(k,R),jt=r.mul(jt,C),C=r.add(qt,Mt),jt=r.sub(jt,C),$=r.mul(ft,yt),C=r.mul(rt,Mt),$=r.add(C,$),C=r.sub(qt,$),$=r.
 add(qt,$),P=r.mul(C,$),qt=r.add(X,X),qt=r.add(qt,X),Mt=r.mul(ft,Mt),yt=r.mul(rt,yt),qt=r.add(qt,Mt),Mt=r.sub(X,Mt),Mt=r.mul(ft,Mt),yt=r.add(yt,Mt),X=r.mul(qt,yt),
 P=r.add(P,X),X=r.mul(jt,yt),C=r.mul(Ye,C),C=r.sub(C,X),X=r.mul(Ye,qt),$=r.mul(jt,$),$=r.add($,X),new B(C,P,$)}subtract(x){return this.add(x.negate())}is0(){return this.
-equals(B.ZERO)}multiply(x){let{endo:v}=t;if(!o.isValidNot0(x))throw new Error("invalid scalar: out of range");let N,q,F=k=>L.cached(this,k,R=>Nt(B,R));if(v){let{
-k1neg:k,k1:R,k2neg:C,k2:P}=S(x),{p:$,f:ft}=F(R),{p:rt,f:X}=F(P);q=ft.add(X),N=U(v.beta,$,rt,k,C)}else{let{p:k,f:R}=F(x);N=k,q=R}return Nt(B,[N,q])[0]}multiplyUnsafe(x){
+equals(B.ZERO)}multiply(x){let{endo:v}=t;if(!o.isValidNot0(x))throw new Error("invalid scalar: out of range");let N,q,z=k=>L.cached(this,k,R=>Nt(B,R));if(v){let{
+k1neg:k,k1:R,k2neg:C,k2:P}=S(x),{p:$,f:ft}=z(R),{p:rt,f:X}=z(P);q=ft.add(X),N=U(v.beta,$,rt,k,C)}else{let{p:k,f:R}=z(x);N=k,q=R}return Nt(B,[N,q])[0]}multiplyUnsafe(x){
 let{endo:v}=t,N=this;if(!o.isValid(x))throw new Error("invalid scalar: out of range");if(x===Ze||N.is0())return B.ZERO;if(x===Bt)return N;if(L.hasCache(this))return this.
-multiply(x);if(v){let{k1neg:q,k1:F,k2neg:k,k2:R}=S(x),{p1:C,p2:P}=ci(B,N,F,R);return U(v.beta,C,P,q,k)}else return L.unsafe(N,x)}multiplyAndAddUnsafe(x,v,N){let q=this.
+multiply(x);if(v){let{k1neg:q,k1:z,k2neg:k,k2:R}=S(x),{p1:C,p2:P}=ci(B,N,z,R);return U(v.beta,C,P,q,k)}else return L.unsafe(N,x)}multiplyAndAddUnsafe(x,v,N){let q=this.
 multiplyUnsafe(v).add(x.multiplyUnsafe(N));return q.is0()?void 0:q}toAffine(x){return O(this,x)}isTorsionFree(){let{isTorsionFree:x}=t;return i===Bt?!0:x?x(B,this):
 L.unsafe(this,c).is0()}clearCofactor(){let{clearCofactor:x}=t;return i===Bt?this:x?x(B,this):this.multiplyUnsafe(i)}isSmallOrder(){return this.multiplyUnsafe(i).
 is0()}toBytes(x=!0){return Me(x,"isCompressed"),this.assertValidity(),h(B,this,x)}toHex(x=!0){return Z(this.toBytes(x))}toString(){return`<Point ${this.is0()?"Z\
@@ -320,8 +320,8 @@ ateLoopSize:c,xNegative:a,postPrecompute:f}=r,l;if(i==="multiplicative")l=(g,E,S
 mul034(O,o.mul(S,U),o.mul(E,_),g);else throw new Error("bls: unknown twist type");let u=o.div(o.ONE,o.mul(o.ONE,li));function d(g,E,S,O){let _=o.sqr(S),U=o.sqr(
 O),B=o.mulByB(o.mul(U,nn)),T=o.mul(B,nn),L=o.sub(o.sub(o.sqr(o.add(S,O)),U),_),I=o.sub(B,_),x=o.mul(o.sqr(E),nn),v=o.neg(L);return g.push([I,x,v]),E=o.mul(o.mul(
 o.mul(o.sub(_,T),E),S),u),S=o.sub(o.sqr(o.mul(o.add(_,T),u)),o.mul(o.sqr(B),nn)),O=o.mul(_,L),{Rx:E,Ry:S,Rz:O}}function h(g,E,S,O,_,U){let B=o.sub(S,o.mul(U,O)),
-T=o.sub(E,o.mul(_,O)),L=o.sub(o.mul(B,_),o.mul(T,U)),I=o.neg(B),x=T;g.push([L,I,x]);let v=o.sqr(T),N=o.mul(v,T),q=o.mul(v,E),F=o.add(o.sub(N,o.mul(q,li)),o.mul(
-o.sqr(B),O));return E=o.mul(T,F),S=o.sub(o.mul(o.sub(q,F),B),o.mul(N,S)),O=o.mul(O,N),{Rx:E,Ry:S,Rz:O}}let p=Ca(c),m=xe(g=>{let E=g,{x:S,y:O}=E.toAffine(),_=S,U=O,
+T=o.sub(E,o.mul(_,O)),L=o.sub(o.mul(B,_),o.mul(T,U)),I=o.neg(B),x=T;g.push([L,I,x]);let v=o.sqr(T),N=o.mul(v,T),q=o.mul(v,E),z=o.add(o.sub(N,o.mul(q,li)),o.mul(
+o.sqr(B),O));return E=o.mul(T,z),S=o.sub(o.mul(o.sub(q,z),B),o.mul(N,S)),O=o.mul(O,N),{Rx:E,Ry:S,Rz:O}}let p=Ca(c),m=xe(g=>{let E=g,{x:S,y:O}=E.toAffine(),_=S,U=O,
 B=o.neg(O),T=_,L=U,I=o.ONE,x=[];for(let v of p){let N=[];({Rx:T,Ry:L,Rz:I}=d(N,T,L,I)),v&&({Rx:T,Ry:L,Rz:I}=h(N,T,L,I,_,v===-1?B:U)),x.push(N)}if(f){let v=x[x.length-
 1];f(T,L,I,_,U,h.bind(null,v))}return x});function y(g,E=!1){let S=s.ONE;if(g.length){let O=g[0][0].length;for(let _=0;_<O;_++){S=s.sqr(S);for(let[U,B,T]of g)for(let[
 L,I,x]of U[_])S=l(L,I,x,S,B,T)}}return a&&(S=s.conjugate(S)),E?s.finalExponentiate(S):S}function b(g,E=!0){let S=[];Nt(t,g.map(({g1:O})=>O)),Nt(n,g.map(({g2:O})=>O));
@@ -344,8 +344,8 @@ return k instanceof c.Point?k:y.hash(J("point",k),R?.DST)}function _(k,R){return
 k).toBytes(!0)}function B(k){return y.getPublicKey(k).toBytes(!0)}function T(k,R,C){let P=_(k,C),$=m.sign(P,R);return k instanceof f.Point?$:S.toBytes($)}function L(k,R,C){
 let P=O(k,C),$=y.sign(P,R);return k instanceof c.Point?$:E.toBytes($)}function I(k,R,C,P){let $=_(R,P);return m.verify(k,$,C)}function x(k,R,C,P){let $=O(R,P);return y.
 verify(k,$,C)}function v(k){let R=m.aggregatePublicKeys(k);return k[0]instanceof c.Point?R:R.toBytes(!0)}function N(k){let R=m.aggregateSignatures(k);return k[0]instanceof
-f.Point?R:S.toBytes(R)}function q(k){let R=y.aggregateSignatures(k);return k[0]instanceof c.Point?R:E.toBytes(R)}function F(k,R,C,P){let $=R.map(ft=>_(ft,P));return m.
-verifyBatch(k,$,C)}return c.Point.BASE.precompute(4),{longSignatures:m,shortSignatures:y,millerLoopBatch:u,pairing:d,pairingBatch:h,verifyBatch:F,fields:{Fr:n,Fp:t,
+f.Point?R:S.toBytes(R)}function q(k){let R=y.aggregateSignatures(k);return k[0]instanceof c.Point?R:E.toBytes(R)}function z(k,R,C,P){let $=R.map(ft=>_(ft,P));return m.
+verifyBatch(k,$,C)}return c.Point.BASE.precompute(4),{longSignatures:m,shortSignatures:y,millerLoopBatch:u,pairing:d,pairingBatch:h,verifyBatch:z,fields:{Fr:n,Fp:t,
 Fp2:r,Fp6:o,Fp12:s},params:{ateLoopSize:e.params.ateLoopSize,twistType:e.params.twistType,r:e.params.r,G1b:e.G1.b,G2b:e.G2.b},utils:g,getPublicKey:U,getPublicKeyForShortSignatures:B,
 sign:T,signShortSignature:L,verify:I,verifyShortSignature:x,aggregatePublicKeys:v,aggregateSignatures:N,aggregateShortSignatures:q,G1:c,G2:f,Signature:S,ShortSignature:E}}var hi=BigInt(0),ae=BigInt(1),vt=BigInt(2),pi=BigInt(3);function wo(e,t,n,r,o=1,s){let i=BigInt(s===void 0?r:s),c=n**BigInt(r),a=[];for(let f=0;f<o;f++){let l=BigInt(
 f+1),u=[];for(let d=0,h=ae;d<r;d++){let p=(l*h-l)/i%c;u.push(e.pow(t,p)),h*=n}a.push(u)}return a}function bi(e,t,n){let r=t.pow(n,(e.ORDER-ae)/pi),o=t.pow(n,(e.
@@ -442,7 +442,7 @@ Hex",e,48)),o=D.ORDER,s=Gt.G1.Point,i=pt(r);if(t)return s.ZERO;let c=D.create(i&
 ORDER:o}=D,s=t.is0(),{x:i,y:c}=t.toAffine();if(n){if(s)return Y(ir,et(bt,r));let a=!!(c.c1===bt?c.c0*Ut/o:c.c1*Ut/o);return Y(An(et(i.c1,r),{compressed:!0,sort:a}),
 et(i.c0,r))}else{if(s)return Y(Uint8Array.of(64),new Uint8Array(4*r-1));let{re:a,im:f}=V.reim(i),{re:l,im:u}=V.reim(c);return Y(et(f,r),et(a,r),et(u,r),et(l,r))}}
 function Bo(e){e.assertValidity();let{BYTES:t}=D;if(e.is0())return Y(ir,et(bt,t));let{x:n,y:r}=e.toAffine(),{re:o,im:s}=V.reim(n),{re:i,im:c}=V.reim(r),f=!!((c>
-bt?c*Ut:i*Ut)/D.ORDER&or),l=o;return Y(An(et(s,t),{sort:f,compressed:!0}),et(l,t))}function za(e){let{BYTES:t,ORDER:n}=D,{compressed:r,infinity:o,sort:s,value:i}=cr(
+bt?c*Ut:i*Ut)/D.ORDER&or),l=o;return Y(An(et(s,t),{sort:f,compressed:!0}),et(l,t))}function Fa(e){let{BYTES:t,ORDER:n}=D,{compressed:r,infinity:o,sort:s,value:i}=cr(
 e);if(!r&&!o&&s||!r&&o&&s||s&&o&&r)throw new Error("invalid encoding flag: "+(e[0]&224));let c=(a,f,l)=>pt(a.slice(f,l));if(i.length===96&&r){if(o){if(i.reduce(
 (p,m)=>p!==0?m+1:m,0)>0)throw new Error("invalid G2 point: compressed");return{x:V.ZERO,y:V.ZERO}}let a=c(i,0,t),f=c(i,t,2*t),l=V.create({c0:D.create(f),c1:D.create(
 a)}),u=V.add(V.pow(l,sr),vo.b),d=V.sqrt(u),h=d.c1===bt?d.c0*Ut/n:d.c1*Ut/n?or:bt;return d=s&&h>0?d:V.neg(d),{x:l,y:d}}else if(i.length===192&&!r){if(o){if(i.reduce(
@@ -458,9 +458,9 @@ Ae).add(t),mapToCurve:Ya,fromBytes:Za,toBytes:$a,ShortSignature:{fromBytes(e){re
 return Eo(e)},toHex(e){return Z(Eo(e))}}},G2:{...vo,Fp:V,hEff:BigInt("0xbc69f08f2ee75b3584c6a0ea91b352888e2a8e9145ad7689986ff031508ffe1329c2f178731db956d82bf015\
 d1212b02ec0ec69d7477c1ae954cbc06689f6a359894c0adebbf6b4e8020005aaa95551"),htfDefaults:{...xo},wrapPrivateKey:!0,allowInfinityPoint:!0,mapToCurve:Xa,isTorsionFree:(e,t)=>t.
 multiplyUnsafe(Ae).negate().equals(yi(e,t)),clearCofactor:(e,t)=>{let n=Ae,r=t.multiplyUnsafe(n).negate(),o=yi(e,t),s=t.double();return s=Pa(e,s),s=s.subtract(o),
-o=r.add(o),o=o.multiplyUnsafe(n).negate(),s=s.add(o),s=s.subtract(r),s.subtract(t)},fromBytes:za,toBytes:Ga,Signature:{fromBytes(e){return tt(e),xi(e)},fromHex(e){
+o=r.add(o),o=o.multiplyUnsafe(n).negate(),s=s.add(o),s=s.subtract(r),s.subtract(t)},fromBytes:Fa,toBytes:Ga,Signature:{fromBytes(e){return tt(e),xi(e)},fromHex(e){
 return xi(e)},toBytes(e){return Bo(e)},toRawBytes(e){return Bo(e)},toHex(e){return Z(Bo(e))}}},params:{ateLoopSize:Ae,r:Ge.n,xNegative:!0,twistType:"multiplicat\
-ive"},htfDefaults:xo,hash:gn}),Fa=fo(V,[[["0x5c759507e8e333ebb5b7a9a47d7ed8532c52d39fd3a042a88b58423c50ae15d5c2638e343d9c71c6238aaaaaaaa97d6","0x5c759507e8e333e\
+ive"},htfDefaults:xo,hash:gn}),za=fo(V,[[["0x5c759507e8e333ebb5b7a9a47d7ed8532c52d39fd3a042a88b58423c50ae15d5c2638e343d9c71c6238aaaaaaaa97d6","0x5c759507e8e333e\
 bb5b7a9a47d7ed8532c52d39fd3a042a88b58423c50ae15d5c2638e343d9c71c6238aaaaaaaa97d6"],["0x0","0x11560bf17baa99bc32126fced787c88f984f87adf7ae0c7f9a208c6b4f20a418147\
 2aaa9cb8d555526a9ffffffffc71a"],["0x11560bf17baa99bc32126fced787c88f984f87adf7ae0c7f9a208c6b4f20a4181472aaa9cb8d555526a9ffffffffc71e","0x8ab05f8bdd54cde190937e7\
 6bc3e447cc27c3d6fbd7063fcd104635a790520c0a395554e5c6aaaa9354ffffffffe38d"],["0x171d6541fa38ccfaed6dea691f5fb614cb14b4e7f4e810aa22d6108f142b85757098e38d0f671c718\
@@ -510,7 +510,7 @@ cba8f6aa8","0xaccbb67481d033ff5852c1e48c50c477f94ff8aefce42d28c0f9a88cea7913516f
 000000000000000000000000000001"]].map(e=>e.map(t=>BigInt(t)))),Ka=ho(D,{A:D.create(BigInt("0x144698a3b8e9433d693a02c96d4982b0ea985383ee66a8d8e8981aefd881ac98936\
 f8da0e0f97f5cf428082d584c1d")),B:D.create(BigInt("0x12e2908d11688030018b12e8753eee3b2016c1f0f24f4070a0b9c14fcef35ef55a23215a316ceaa5d1cc48e98e172be0")),Z:D.create(
 BigInt(11))}),ja=ho(V,{A:V.create({c0:D.create(bt),c1:D.create(BigInt(240))}),B:V.create({c0:D.create(BigInt(1012)),c1:D.create(BigInt(1012))}),Z:V.create({c0:D.
-create(BigInt(-2)),c1:D.create(BigInt(-1))})});function Ya(e){let{x:t,y:n}=Ka(D.create(e[0]));return Va(t,n)}function Xa(e){let{x:t,y:n}=ja(V.fromBigTuple(e));return Fa(
+create(BigInt(-2)),c1:D.create(BigInt(-1))})});function Ya(e){let{x:t,y:n}=Ka(D.create(e[0]));return Va(t,n)}function Xa(e){let{x:t,y:n}=ja(V.fromBigTuple(e));return za(
 t,n)}var{G1:Bi,G2:vi,fields:{Fp12:Ei,Fr:Si}}=Gt,Wa="BLS_SIG_BLS12381G1_XMD:SHA-256_SSWU_RO_NUL_",Qa=48;function Ai(e,t){try{let n=e.fromBytes(t);return n.assertValidity(),
 !n.is0()&&G(n.toBytes(!0),t)?n:null}catch{return null}}var So=e=>Ai(Bi.Point,e),Ao=e=>Ai(vi.Point,e),ar=e=>Bi.hashToCurve(e,{DST:Wa}),_o=({c0:e,c1:t})=>M(...[t,
 e].flatMap(n=>[n.c2,n.c1,n.c0]).flatMap(n=>[n.c1,n.c0]).map(n=>et(n,Qa))),fr=()=>pt(me(64))%(Si.ORDER-1n)+1n;function To(e,t){let n=fr();return e.multiply(n).add(
@@ -522,20 +522,20 @@ return this.#t[t]??null}array(t){let n=this.#t[t]??[];return A(Array.isArray(n),
 t)}boolean(t){let n=this.#t[t];return A(typeof n=="boolean","encoding",`${t} is neither true nor false`),n}integer(t){let n=this.#t[t]??0;return A(typeof n=="nu\
 mber"&&Number.isSafeInteger(n)&&n>=0,"encoding",`${t} is not an integer from 0 to 2^53 - 1`),n}string(t){let n=this.#t[t]??"";return A(typeof n=="string","encod\
 ing",`${t} is not a string`),n}base64(t){let n=He(this.string(t));return A(n,"encoding",`${t} is not base64`),n}hex(t,n){let r=(this.#t[t]??null)===null?new Uint8Array(
-n??0):Pt(this.string(t));return A(r,"encoding",`${t} is not hexadecimal`),A(n===void 0||r.length===n,"encoding",`${t} does not have ${n} bytes`),r}};var ze=$t(At({header:ve,certificate:ot,key:ot,members:mt}));function lr(e,t,n){let r=n&&rn.from(Pt(n.named));return!r||r.hex===t.hex||!r.signed(n.message,n.certificate)?
+n??0):Pt(this.string(t));return A(r,"encoding",`${t} is not hexadecimal`),A(n===void 0||r.length===n,"encoding",`${t} does not have ${n} bytes`),r}};var Fe=$t(At({header:ve,certificate:ot,key:ot,members:mt}));function lr(e,t,n){let r=n&&rn.from(Pt(n.named));return!r||r.hex===t.hex||!r.signed(n.message,n.certificate)?
 new it("key",e):Object.assign(new it("key","it is signed by another key: that of another cluster, or an earlier one"),{otherSigner:!0})}function _i(e,t,n){t.forEach(
-({header:s,key:i,members:c},a)=>{A(s.last&&G(s.next,z("abad/next/v1",i,c)),"key","a link's block does not name its key"),A(a===0||s.era>t[a-1].header.era,"key",
+({header:s,key:i,members:c},a)=>{A(s.last&&G(s.next,F("abad/next/v1",i,c)),"key","a link's block does not name its key"),A(a===0||s.era>t[a-1].header.era,"key",
 "the links are not in the order of their eras")});let r=[],o=e;for(let s of t.slice(t.findLastIndex(i=>G(i.key,e.bytes))+1)){if(!o.signed(Wn(s.header),s.certificate))
 throw r.length===0?lr("the links do not begin with the trusted key",o,n):new it("key","a link is not signed by the key before it");r.push({era:s.header.era,key:o});
 let i=rn.from(s.key);A(i,"key","a link has an invalid key"),o=i}return{key:o,earlier:r}}function ur(e,t,n,r){let{key:o,earlier:s}=_i(e,t,n);if(n.named!==""&&n.named!==
 o.hex)throw lr("the proof names a key that does not follow from the trusted one",o,n);return A(o.signed(n.message,n.certificate),"certificate",`the ${r} is not \
-signed by this key`),{key:o,earlier:s}}function Oo(e,t){let n=st(e),r=new nt(t),o=r.string("key"),s=_i(n,se(ze,r.base64("links"),"encoding"));return A(s.key.hex===
-o,"key","the links do not lead to the named key"),{key:o}}var Tn=({topic:e,value:t})=>M("abad/attested/v1",z(e),z(t));function Ja(e,t){let n=st(e),r=new nt(t),o=r.string("name"),s=r.boolean("value"),i=r.object("proof"),
-c=i.string("key"),a=i.hex("certificate"),f=M("abad/decided/v1",i.hex("cluster",32),Qt(i.integer("era")),z(o),Uint8Array.of(Number(s))),l=n.signed(f,a);if(!l&&c!==
+signed by this key`),{key:o,earlier:s}}function Oo(e,t){let n=st(e),r=new nt(t),o=r.string("key"),s=_i(n,se(Fe,r.base64("links"),"encoding"));return A(s.key.hex===
+o,"key","the links do not lead to the named key"),{key:o}}var Tn=({topic:e,value:t})=>M("abad/attested/v1",F(e),F(t));function Ja(e,t){let n=st(e),r=new nt(t),o=r.string("name"),s=r.boolean("value"),i=r.object("proof"),
+c=i.string("key"),a=i.hex("certificate"),f=M("abad/decided/v1",i.hex("cluster",32),Qt(i.integer("era")),F(o),Uint8Array.of(Number(s))),l=n.signed(f,a);if(!l&&c!==
 ""&&c!==n.hex)throw lr("the decision names another key",n,{named:c,message:f,certificate:a});return A(l,"certificate","the decision is not signed by this key"),
 {name:o,value:s}}function tf(e,t){let n=st(e),r=new nt(t),o={topic:r.string("topic"),value:r.base64("value")};return A(n.signed(Tn(o),r.hex("certificate")),"cer\
-tificate","the attestation is not signed by this key"),o}function ef(e,t){let n=st(e),r=new nt(t),o=r.integer("round"),s=r.hex("signature"),i=z(s);return A(r.string(
-"randomness")===Z(i),"value","the randomness is not the hash of the signature"),A(n.signed(z(Qt(o)),s),"certificate","the round is not signed by this key"),{round:o,
+tificate","the attestation is not signed by this key"),o}function ef(e,t){let n=st(e),r=new nt(t),o=r.integer("round"),s=r.hex("signature"),i=F(s);return A(r.string(
+"randomness")===Z(i),"value","the randomness is not the hash of the signature"),A(n.signed(F(Qt(o)),s),"certificate","the round is not signed by this key"),{round:o,
 randomness:i}}var _e=BigInt(0),at=BigInt(1),ko=BigInt(2),nf=BigInt(8);function rf(e,t,n,r){let o=e.sqr(n),s=e.sqr(r),i=e.add(e.mul(t.a,o),s),c=e.add(e.ONE,e.mul(t.d,e.mul(o,s)));
 return e.eql(i,c)}function of(e,t={}){let n=nr("edwards",e,t,t.FpFnLE),{Fp:r,Fn:o}=n,s=n.CURVE,{h:i}=s;oe(t,{},{uvRatio:"function"});let c=ko<<BigInt(o.BYTES*8)-
 at,a=y=>r.create(y),f=t.uvRatio||((y,b)=>{try{return{isValid:!0,value:r.sqrt(r.div(y,b))}}catch{return{isValid:!1,value:_e}}});if(!rf(r,s,s.Gx,s.Gy))throw new Error(
@@ -551,8 +551,8 @@ te");let N=(v&at)===at,q=(_&128)!==0;if(!w&&v===_e&&q)throw new Error("bad point
 return p.fromBytes(J("point",b),w)}get x(){return this.toAffine().x}get y(){return this.toAffine().y}precompute(b=8,w=!0){return m.createCache(this,b),w||this.multiply(
 ko),this}assertValidity(){h(this)}equals(b){u(b);let{X:w,Y:g,Z:E}=this,{X:S,Y:O,Z:_}=b,U=a(w*_),B=a(S*E),T=a(g*_),L=a(O*E);return U===B&&T===L}is0(){return this.
 equals(p.ZERO)}negate(){return new p(a(-this.X),this.Y,this.Z,a(-this.T))}double(){let{a:b}=s,{X:w,Y:g,Z:E}=this,S=a(w*w),O=a(g*g),_=a(ko*a(E*E)),U=a(b*S),B=w+g,
-T=a(a(B*B)-S-O),L=U+O,I=L-_,x=U-O,v=a(T*I),N=a(L*x),q=a(T*x),F=a(I*L);return new p(v,N,F,q)}add(b){u(b);let{a:w,d:g}=s,{X:E,Y:S,Z:O,T:_}=this,{X:U,Y:B,Z:T,T:L}=b,
-I=a(E*U),x=a(S*B),v=a(_*g*L),N=a(O*T),q=a((E+S)*(U+B)-I-x),F=N-v,k=N+v,R=a(x-w*I),C=a(q*F),P=a(k*R),$=a(q*R),ft=a(F*k);return new p(C,P,ft,$)}subtract(b){return this.
+T=a(a(B*B)-S-O),L=U+O,I=L-_,x=U-O,v=a(T*I),N=a(L*x),q=a(T*x),z=a(I*L);return new p(v,N,z,q)}add(b){u(b);let{a:w,d:g}=s,{X:E,Y:S,Z:O,T:_}=this,{X:U,Y:B,Z:T,T:L}=b,
+I=a(E*U),x=a(S*B),v=a(_*g*L),N=a(O*T),q=a((E+S)*(U+B)-I-x),z=N-v,k=N+v,R=a(x-w*I),C=a(q*z),P=a(k*R),$=a(q*R),ft=a(z*k);return new p(C,P,ft,$)}subtract(b){return this.
 add(b.negate())}multiply(b){if(!o.isValidNot0(b))throw new Error("invalid scalar: expected 1 <= sc < curve.n");let{p:w,f:g}=m.cached(this,b,E=>Nt(p,E));return Nt(
 p,[w,g])[0]}multiplyUnsafe(b,w=p.ZERO){if(!o.isValid(b))throw new Error("invalid scalar: expected 0 <= sc < curve.n");return b===_e?p.ZERO:this.is0()||b===at?this:
 m.unsafe(this,b,g=>Nt(p,g),w)}isSmallOrder(){return this.multiplyUnsafe(i).is0()}isTorsionFree(){return m.unsafe(this,s.n).is0()}toAffine(b){return d(this,b)}clearCofactor(){
@@ -570,10 +570,10 @@ c=n.randomBytes||me,a=n.adjustScalarBytes||(B=>B),f=n.domain||((B,T,L)=>{if(Me(L
 function l(B){return i.create(wt(B))}function u(B){let T=g.secretKey;B=J("private key",B,T);let L=J("hashed private key",t(B),2*T),I=a(L.slice(0,T)),x=L.slice(T,
 2*T),v=l(I);return{head:I,prefix:x,scalar:v}}function d(B){let{head:T,prefix:L,scalar:I}=u(B),x=o.multiply(I),v=x.toBytes();return{head:T,prefix:L,scalar:I,point:x,
 pointBytes:v}}function h(B){return d(B).pointBytes}function p(B=Uint8Array.of(),...T){let L=Y(...T);return l(t(f(L,J("context",B),!!r)))}function m(B,T,L={}){B=
-J("message",B),r&&(B=r(B));let{prefix:I,scalar:x,pointBytes:v}=d(T),N=p(L.context,I,B),q=o.multiply(N).toBytes(),F=p(L.context,q,v,B),k=i.create(N+F*x);if(!i.isValid(
+J("message",B),r&&(B=r(B));let{prefix:I,scalar:x,pointBytes:v}=d(T),N=p(L.context,I,B),q=o.multiply(N).toBytes(),z=p(L.context,q,v,B),k=i.create(N+z*x);if(!i.isValid(
 k))throw new Error("sign failed: invalid s");let R=Y(q,i.toBytes(k));return we(R,g.signature,"result")}let y={zip215:!0};function b(B,T,L,I=y){let{context:x,zip215:v}=I,
-N=g.signature;B=J("signature",B,N),T=J("message",T),L=J("publicKey",L,g.publicKey),v!==void 0&&Me(v,"zip215"),r&&(T=r(T));let q=N/2,F=B.subarray(0,q),k=wt(B.subarray(
-q,N)),R,C,P;try{R=e.fromBytes(L,v),C=e.fromBytes(F,v),P=o.multiplyUnsafe(k)}catch{return!1}if(!v&&R.isSmallOrder())return!1;let $=p(x,C.toBytes(),R.toBytes(),T);
+N=g.signature;B=J("signature",B,N),T=J("message",T),L=J("publicKey",L,g.publicKey),v!==void 0&&Me(v,"zip215"),r&&(T=r(T));let q=N/2,z=B.subarray(0,q),k=wt(B.subarray(
+q,N)),R,C,P;try{R=e.fromBytes(L,v),C=e.fromBytes(z,v),P=o.multiplyUnsafe(k)}catch{return!1}if(!v&&R.isSmallOrder())return!1;let $=p(x,C.toBytes(),R.toBytes(),T);
 return C.add(R.multiplyUnsafe($)).subtract(P).clearCofactor().is0()}let w=s.BYTES,g={secretKey:w,publicKey:w,signature:2*w,seed:w};function E(B=c(g.seed)){return we(
 B,g.seed,"seed")}function S(B){let T=U.randomSecretKey(B);return{secretKey:T,publicKey:h(T)}}function O(B){return Yt(B)&&B.length===i.BYTES}function _(B,T){try{
 return!!e.fromBytes(B,T)}catch{return!1}}let U={getExtendedPublicKey:d,randomSecretKey:E,isValidSecretKey:O,isValidPublicKey:_,toMontgomery(B){let{y:T}=e.fromBytes(
@@ -582,7 +582,7 @@ let T=g.secretKey;we(B,T);let L=t(B.subarray(0,T));return a(L).subarray(0,T)},ra
 freeze({keygen:S,getPublicKey:h,sign:m,verify:b,utils:U,Point:e,lengths:g})}function cf(e){let t={a:e.a,d:e.d,p:e.Fp.ORDER,n:e.n,h:e.h,Gx:e.Gx,Gy:e.Gy},n=e.Fp,r=Et(
 t.n,e.nBitLength,!0),o={Fp:n,Fn:r,uvRatio:e.uvRatio},s={randomBytes:e.randomBytes,adjustScalarBytes:e.adjustScalarBytes,domain:e.domain,prehash:e.prehash,mapToCurve:e.
 mapToCurve};return{CURVE:t,curveOpts:o,hash:e.hash,eddsaOpts:s}}function af(e,t){let n=t.Point;return Object.assign({},t,{ExtendedPoint:n,CURVE:e,nBitLength:n.Fn.
-BITS,nByteLength:n.Fn.BYTES})}function Ti(e){let{CURVE:t,curveOpts:n,hash:r,eddsaOpts:o}=cf(e),s=of(t,n),i=sf(s,r,o);return af(e,i)}var ff=BigInt(0),fe=BigInt(1),Oi=BigInt(2),I0=BigInt(3),lf=BigInt(5),uf=BigInt(8),on=BigInt("0x7fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffed"),
+BITS,nByteLength:n.Fn.BYTES})}function Ti(e){let{CURVE:t,curveOpts:n,hash:r,eddsaOpts:o}=cf(e),s=of(t,n),i=sf(s,r,o);return af(e,i)}var ff=BigInt(0),fe=BigInt(1),Oi=BigInt(2),N0=BigInt(3),lf=BigInt(5),uf=BigInt(8),on=BigInt("0x7fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffed"),
 On={p:on,n:BigInt("0x1000000000000000000000000000000014def9dea2f79cd65812631a5cf5d3ed"),h:uf,a:BigInt("0x7ffffffffffffffffffffffffffffffffffffffffffffffffffffff\
 fffffffec"),d:BigInt("0x52036cee2b6ffe738cc740797779e89800700a4d4141d8ab75eb4dca135978a3"),Gx:BigInt("0x216936d3cd6e53fec0a4e231fdd6dc5c692cc7609525a7b2c9562d60\
 8f25d51a"),Gy:BigInt("0x6666666666666666666666666666666666666666666666666666666666666658")};function df(e){let t=BigInt(10),n=BigInt(20),r=BigInt(40),o=BigInt(80),
@@ -608,41 +608,41 @@ Jt.Fp=Te;Jt.Fn=pf;var Bf={Point:Jt};var sn="ssh-ed25519",Li="abad-entry",Ci="sha
 `,Ui=`-----END SSH SIGNATURE-----
 `,vf=32,Ri=64,Sf=255,Af=100,_f=512,Rt=(...e)=>M(...e.flatMap(t=>{let n=M(t),r=new Uint8Array(4);return St(r).setUint32(0,n.length),[r,n]})),Lo=e=>`${sn} ${Ee(Rt(
 sn,e))}`,cn="ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAI"+"A".repeat(43);function Co(e){let t=e.length===cn.length?He(e.slice(sn.length+1))?.slice(-vf):null;return t&&
-Lo(t)===e?t:null}function zt(e){let t=String(e).trim().split(/\s+/,2).join(" "),n=Co(t);if(!n)throw new TypeError('this is not an SSH public key like "ssh-ed255\
-19 AAAA..."');return{text:t,bytes:n}}var Tf=e=>"SHA256:"+Ee(z(Rt(sn,zt(e).bytes))).replace("=",""),hr=e=>e.length<=Sf&&e.split("/").every(t=>/^[a-z0-9._@:+-]+$/.
-test(t)&&t!=="."&&t!==".."),Fe=e=>e?`owner ${e.owner}
+Lo(t)===e?t:null}function Ft(e){let t=String(e).trim().split(/\s+/,2).join(" "),n=Co(t);if(!n)throw new TypeError('this is not an SSH public key like "ssh-ed255\
+19 AAAA..."');return{text:t,bytes:n}}var Tf=e=>"SHA256:"+Ee(F(Rt(sn,Ft(e).bytes))).replace("=",""),hr=e=>e.length<=Sf&&e.split("/").every(t=>/^[a-z0-9._@:+-]+$/.
+test(t)&&t!=="."&&t!==".."),ze=e=>e?`owner ${e.owner}
 `+[...e.writers,...e.anybody?["anybody"]:[]].map(t=>`writer ${t}
 `).join(""):"",pr=({owner:e,writers:t,anybody:n})=>e!==cn&&t.length<=(n?0:Af),Of=/^abad-entry\/v1\ncluster ([0-9a-f]{64})\ntopic (.{1,255})\nnonce [\w-]{1,64}\n(?:if-(count|version) (0|[1-9]\d{0,15})\n)?\n$/;
 function Di(e){let[,t,n,r,o="0"]=Of.exec(e)??[];return!t||!Number.isSafeInteger(Number(o))?null:{cluster:t,topic:n,change:r==="version",ifCount:r==="count"?Number(
 o):null}}function qi(e,t){let n=e.length<=_f&&He(e.slice(Ni.length,-Ui.length).replaceAll(`
 `,""))?.slice(-Ri);if(!n||n.length!==Ri)return null;let r=M("SSHSIG\0\0\0",Rt(Rt(sn,t),Li,W,Ci,Rt(sn,n)));return e===Ni+Ee(r).replace(/.{1,70}/g,`$&
 `)+Ui?n:null}var Do=e=>M("SSHSIG",Rt(Li,W,Ci,qe(e)));function Mi(e,t,n){let{Point:r}=ut,o=n.subarray(0,32),s=wt(n.subarray(32)),i=r.Fn.create(wt(qe(M(o,e,Do(t)))));
-try{return r.BASE.multiplyUnsafe(s).subtract(r.fromBytes(e,!0).multiplyUnsafe(i)).subtract(r.fromBytes(o,!0)).isSmallOrder()}catch{return!1}}var Oe=32,qo=72,kf=16,If=0,Nf=1,Uf=80,Rf=88,Lf=98,an=new Uint8Array(Oe);function Hi({topic:e,writer:t,changes:n}){let r=z(n?"c":t?"w":"e",t?zt(t).bytes:an,e);return r.
-set(z(e).subarray(0,3)),r}var Pi=(e,t)=>M(t.digest,zt(t.writer).bytes,...[t.block,t.index,t.time,t.number].map(Qt),Uint8Array.of(t.change?1:0,e.length),e,Fe(t.policy));
+try{return r.BASE.multiplyUnsafe(s).subtract(r.fromBytes(e,!0).multiplyUnsafe(i)).subtract(r.fromBytes(o,!0)).isSmallOrder()}catch{return!1}}var Oe=32,qo=72,kf=16,If=0,Nf=1,Uf=80,Rf=88,Lf=98,an=new Uint8Array(Oe);function Hi({topic:e,writer:t,changes:n}){let r=F(n?"c":t?"w":"e",t?Ft(t).bytes:an,e);return r.
+set(F(e).subarray(0,3)),r}var Pi=(e,t)=>M(t.digest,Ft(t.writer).bytes,...[t.block,t.index,t.time,t.number].map(Qt),Uint8Array.of(t.change?1:0,e.length),e,ze(t.policy));
 function $i(e){let t=n=>e.length<Lf?0:Number(St(e).getBigUint64(n));return{number:t(Rf),time:t(Uf)}}function Zi(e,t,n){let r={count:0n,root:an},o=0;for(let s=e;!G(
-s,an);o++){let i=n[o];if(A(i&&G(z(i),s),"list","the path does not lead from the signed root"),i[0]===Nf&&i.length===1+kf*Oe&&o<2*Oe){let a=1+Oe*(o%2?t[o>>1]&15:
+s,an);o++){let i=n[o];if(A(i&&G(F(i),s),"list","the path does not lead from the signed root"),i[0]===Nf&&i.length===1+kf*Oe&&o<2*Oe){let a=1+Oe*(o%2?t[o>>1]&15:
 t[o>>1]>>4);s=i.subarray(a,a+Oe);continue}A(i[0]===If&&i.length%qo===1,"list","a node of the map is malformed");let c=1;for(;c<i.length&&!G(i.subarray(c,c+Oe),t);)
 c+=qo;c<i.length&&(r={count:St(i).getBigUint64(c+Oe),root:i.subarray(c+Oe+8,c+qo)}),s=an}return A(o===n.length,"list","the path is too long"),r}function Gi(e,t,n,r){
 let o=t+n.length,s=new Map,i=0;function c(a,f){if(a===f)return an;let l=s.get(`${a} ${f}`);if(l)return l;if(f<=t||a>=o)l=r[i++]??an;else if(f-a===1)l=Jn(n[a-t]);else{
 let u=1;for(;2*u<f-a;)u*=2;l=yn(c(a,a+u),c(a+u,f))}return s.set(`${a} ${f}`,l),l}return A(G(c(0,e.count),e.root)&&i===r.length,"range","the entries are not thos\
-e of the signed list"),a=>c(0,a)}var zi=1e3,Fi=32;function mr(e){let t=e??cn;return A(typeof t=="string"&&Co(t),"encoding","a writer's key is malformed"),t}var Cf=e=>({owner:mr(e.any("owner")),
+e of the signed list"),a=>c(0,a)}var Fi=1e3,zi=32;function mr(e){let t=e??cn;return A(typeof t=="string"&&Co(t),"encoding","a writer's key is malformed"),t}var Cf=e=>({owner:mr(e.any("owner")),
 writers:e.array("writers").map(mr),anybody:e.flag("anybody")});function Df(e){let t=new nt(e??{});return{number:t.integer("number"),block:t.integer("block"),index:t.
-integer("index"),time:t.integer("time"),writer:mr(t.any("writer")),digest:t.hex("digest",Fi),change:t.flag("change"),policy:t.any("policy")===null?null:Cf(t.object(
+integer("index"),time:t.integer("time"),writer:mr(t.any("writer")),digest:t.hex("digest",zi),change:t.flag("change"),policy:t.any("policy")===null?null:Cf(t.object(
 "policy")),pruned:t.flag("pruned"),header:t.string("header"),value:t.base64("value"),signature:t.string("signature")}}function kn(e){let t=new nt(e),n=t.array("\
-entries");A(n.length<=zi,"encoding",`the page has more than ${zi} entries`);let r={cluster:Z(t.hex("cluster",Fi)),topic:t.string("topic"),writer:t.any("writer")===
+entries");A(n.length<=Fi,"encoding",`the page has more than ${Fi} entries`);let r={cluster:Z(t.hex("cluster",zi)),topic:t.string("topic"),writer:t.any("writer")===
 null?null:mr(t.any("writer")),changes:t.flag("changes"),height:t.integer("height"),count:t.integer("count"),offset:t.integer("offset"),entries:n.map(Df),named:t.
 string("key"),proof:t.base64("proof")};return A(hr(r.topic),"encoding","no topic can have this name"),A(!(r.changes&&r.writer),"encoding","the page is of two li\
-sts"),r}var qf=At({header:ve,root:mt,certificate:ot,links:ze},{links:[]}),Mf=At({head:qf,nodes:$t(ot),hashes:$t(mt),before:ot},{nodes:[],hashes:[],before:W}),Vi=({from:e,
-since:t},{number:n,time:r})=>n<(e??0)||r<new Date(t||0).getTime();function Hf(e,t){let{policy:n}=t,r=`entry ${t.number}`;if(A(t.change||!n||t.number===1&&Fe(n)===
+sts"),r}var qf=At({header:ve,root:mt,certificate:ot,links:Fe},{links:[]}),Mf=At({head:qf,nodes:$t(ot),hashes:$t(mt),before:ot},{nodes:[],hashes:[],before:W}),Vi=({from:e,
+since:t},{number:n,time:r})=>n<(e??0)||r<new Date(t||0).getTime();function Hf(e,t){let{policy:n}=t,r=`entry ${t.number}`;if(A(t.change||!n||t.number===1&&ze(n)===
 `owner ${t.writer}
-`,"entry",`${r} cannot have set this policy`),t.pruned&&t.header===""&&t.value.length===0&&t.signature==="")return;let o=zt(t.writer).bytes,s=Di(t.header),i=qi(
-t.signature,o),c=M(t.header,t.value);A(s&&i&&t.value.length>0&&t.writer!==cn,"entry",`${r} is malformed`),A(!t.pruned&&G(z(o,c),t.digest),"entry",`${r}: its hea\
+`,"entry",`${r} cannot have set this policy`),t.pruned&&t.header===""&&t.value.length===0&&t.signature==="")return;let o=Ft(t.writer).bytes,s=Di(t.header),i=qi(
+t.signature,o),c=M(t.header,t.value);A(s&&i&&t.value.length>0&&t.writer!==cn,"entry",`${r} is malformed`),A(!t.pruned&&G(F(o,c),t.digest),"entry",`${r}: its hea\
 der, value, writer and digest do not fit together`),A(s.cluster===e.cluster&&s.topic===e.topic,"entry",`${r} is signed for another cluster or topic`),A(t.change===
-s.change&&(!t.change||n&&pr(n)&&G(t.value,M(Fe(n)))),"entry",`${r} is not the change that is signed`),A(s.ifCount===null||s.ifCount+1===t.number,"entry",`${r} i\
+s.change&&(!t.change||n&&pr(n)&&G(t.value,M(ze(n)))),"entry",`${r} is not the change that is signed`),A(s.ifCount===null||s.ifCount+1===t.number,"entry",`${r} i\
 s signed for another number`),A(Mi(o,c,i),"entry",`${r}: the signature does not match the message and the writer's key`)}var Ve=class{query;count=0;#t;#e;#n;constructor(t,n){
-if(this.#t=t===null?null:st(t),this.query={...n,...n.writer&&{writer:zt(n.writer).text}},n.since&&Number.isNaN(new Date(n.since).getTime()))throw new TypeError(
+if(this.#t=t===null?null:st(t),this.query={...n,...n.writer&&{writer:Ft(n.writer).text}},n.since&&Number.isNaN(new Date(n.since).getTime()))throw new TypeError(
 "since is not a time")}check(t){let n=kn(t),r=this.#t&&se(Mf,n.proof,"encoding"),{cluster:o,topic:s,writer:i,changes:c,height:a,count:f,offset:l,entries:u}=n,d=l+
-u.length;this.#r(n);for(let p of u)Hf(n,p);let h=this.#t&&r&&this.#o(this.#t,n,r);return h&&(this.count=f),u.length>0&&([this.count,this.#e,this.#n]=[Math.max(this.
+u.length;this.#r(n);for(let p of u)Hf(n,p);let h=this.#t&&r&&this.#s(this.#t,n,r);return h&&(this.count=f),u.length>0&&([this.count,this.#e,this.#n]=[Math.max(this.
 count,d),u.at(-1),h?.root]),(u.length>0||this.query.last)&&(this.query={topic:s,...i&&{writer:i},...c&&{changes:c},offset:d}),{cluster:o,topic:s,height:a,count:f,
 offset:l,end:d>=f,signed:h?.signed??null,entries:u.map(({number:p,block:m,index:y,time:b,writer:w,digest:g,change:E,policy:S,pruned:O,value:_})=>({number:p,block:m,
 index:y,time:new Date(b),writer:w,digest:Z(g),change:E,policy:S,pruned:O,value:_}))}}#r({topic:t,writer:n,changes:r,count:o,offset:s,entries:i}){let c=this.query,
@@ -650,8 +650,8 @@ a=!n&&!r;A(t===c.topic&&r===!!c.changes&&n===(c.writer||null),"order","the page 
 count} entries to ${o}`);let f=s;c.last?f=o-Math.min(o,c.last):c.from&&a?f=Math.min(c.from-1,o):!c.from&&!c.since&&(f=Math.min(c.offset??0,o)),A(s===f&&i.length<=
 o-s&&(i.length>0||s===o),"order",`the page has ${i.length} of ${o} entries after the first ${s}, and should begin after ${f}`),i.forEach((l,u)=>{let d=i[u-1]??this.#e;
 A((!a||l.number===s+u+1)&&!Vi(c,l)&&(!n||l.writer===n)&&(r?l.policy:!l.change),"order",`entry ${l.number} does not belong at place ${s+u+1} of the list`),A(!d||
-d.block<l.block||d.block===l.block&&d.index<l.index,"order",`entry ${l.number} is not after entry ${d?.number} in the log`)})}#o(t,n,{head:r,nodes:o,hashes:s,before:i}){
-let{count:c,offset:a}=n,{header:f}=r,l=z(f.encoded),u=this.query;A(f.height===BigInt(n.height)&&Z(f.cluster)===n.cluster,"block","the head is of another block o\
+d.block<l.block||d.block===l.block&&d.index<l.index,"order",`entry ${l.number} is not after entry ${d?.number} in the log`)})}#s(t,n,{head:r,nodes:o,hashes:s,before:i}){
+let{count:c,offset:a}=n,{header:f}=r,l=F(f.encoded),u=this.query;A(f.height===BigInt(n.height)&&Z(f.cluster)===n.cluster,"block","the head is of another block o\
 r cluster than the page");let d=Zi(r.root,Hi(n),o);A(d.count===BigInt(c),"range",`the list has ${d.count} entries, not ${c}`),A(a>0==i.length>0,"range","the rec\
 ord before the entries is missing, or there can be none");let h=n.entries.map(y=>Pi(n.topic,y)),p=Gi({count:c,root:d.root},Math.max(a-1,0),a>0?[i,...h]:h,s);A(!this.#n||
 G(this.#n,p(a)),"range","the page continues other entries than those before it: has there been a forced restart?"),A(a===0||!(u.from||u.since)||Vi(u,$i(i)),"ran\
@@ -667,30 +667,30 @@ m=r.flatMap(y=>y.entries).filter(y=>y.block<=d);return{cluster:l,topic:u,height:
 {a:s,b:l,c:m,d:y}=le(s,l,m,y,n[t+e[E++]]),{a:s,b:l,c:m,d:y}=ue(s,l,m,y,n[t+e[E++]]),{a:i,b:u,c:d,d:b}=le(i,u,d,b,n[t+e[E++]]),{a:i,b:u,c:d,d:b}=ue(i,u,d,b,n[t+e[E++]]),
 {a:c,b:a,c:h,d:w}=le(c,a,h,w,n[t+e[E++]]),{a:c,b:a,c:h,d:w}=ue(c,a,h,w,n[t+e[E++]]);return{v0:o,v1:s,v2:i,v3:c,v4:a,v5:f,v6:l,v7:u,v8:d,v9:h,v10:p,v11:m,v12:y,v13:b,
 v14:w,v15:g}}var ji=1024,Yi=64,br=32,Wi=8,Pf=1,$f=2,Zf=4,Gf=8,Qi=7,In=Uint32Array.of(1779033703,3144134277,1013904242,2773480762,1359893119,2600822924,528734635,1541459225),
-zf=[2,6,3,10,7,0,4,13,1,11,12,5,9,14,15,8],gr=new Uint8Array(16*Qi);gr.forEach((e,t)=>gr[t]=t<16?t:gr[(t&-16)-16+zf[t&15]]);function Xi(e,t,n,r){let o=In.slice(),
+Ff=[2,6,3,10,7,0,4,13,1,11,12,5,9,14,15,8],gr=new Uint8Array(16*Qi);gr.forEach((e,t)=>gr[t]=t<16?t:gr[(t&-16)-16+Ff[t&15]]);function Xi(e,t,n,r){let o=In.slice(),
 s=new Uint32Array(16);for(let i=0;i<e.length;i+=Yi){let c=Math.min(Yi,e.length-i),a=(i===0?n:0)|(i+c===e.length?r:0);s.fill(0);for(let l=0;l<c;l++)s[l>>2]|=e[i+
 l]<<8*(l&3);let f=Ki(gr,0,s,Qi,o[0],o[1],o[2],o[3],o[4],o[5],o[6],o[7],In[0],In[1],In[2],In[3],t,0,c,a);o.set([f.v0^f.v8,f.v1^f.v9,f.v2^f.v10,f.v3^f.v11,f.v4^f.
 v12,f.v5^f.v13,f.v6^f.v14,f.v7^f.v15])}return new Uint8Array(br).map((i,c)=>o[c>>2]>>>8*(c&3))}var fn=e=>e.length<Wi?0:Number(St(e).getBigUint64(0,!0));function yr(e,t,n,r){
 let o=new Uint8Array(r-n),s=Wi;function i(c,a,f,l){if(a<=n||c>=r)return!0;let u=a-c<=ji,d=e.subarray(s,s+=u?a-c:2*br);if(s>e.length)return!1;if(u)return o.set(d.
 subarray(Math.max(n-c,0),r-c),Math.max(c-n,0)),G(Xi(d,c/ji,Pf,$f|l),f);let h=c+2**(31-Math.clz32(a-c-1));return G(Xi(d,0,Zf,l),f)&&i(c,h,d.subarray(0,br),0)&&i(
-h,a,d.subarray(br),0)}return i(0,fn(e),t,Gf)&&s===e.length?o:null}var de=16,Po=16,wr=4,Ho=4,Ji=de+1+wr,Ff=8<<20;function $o({digest:e,countSlice:t},n){let r=fn(t);A(r>=Po+Ji+Ho&&r<=Ff,n,"no batch has this size");let o=yr(t,e,r-
+h,a,d.subarray(br),0)}return i(0,fn(e),t,Gf)&&s===e.length?o:null}var de=16,Po=16,wr=4,Ho=4,Ji=de+1+wr,zf=8<<20;function $o({digest:e,countSlice:t},n){let r=fn(t);A(r>=Po+Ji+Ho&&r<=zf,n,"no batch has this size");let o=yr(t,e,r-
 Ho,r);A(o,n,"the count slice does not match the batch's digest");let s=St(o).getUint32(0);return A(Po+Ji*s+Ho<=r,n,"the batch is too small for its count"),s}function tc(e){
 let{digest:t,record:n,endsSlice:r,recordSlice:o}=e,s=$o(e,"record"),i=fn(e.countSlice);A(n<s,"record","the batch has no such record"),A(fn(r)===i&&fn(o)===i,"re\
 cord","the slices name different sizes");let c=i-wr*(s-n),a=yr(r,t,c-(n===0?1:2)*wr,c);A(a,"record","the ends slice does not match the batch's digest");let f=n===
 0?Po:St(a).getUint32(0),l=St(a).getUint32(a.length-wr);A(f===e.begin,"record","the record begins elsewhere"),A(f+de<l&&l<=i,"record","the record's bounds are im\
-possible");let u=yr(o,t,f,l);return A(u,"record","the record slice does not match the batch's digest"),u}var Vf=4096,Zo=4,Go=$t(ve,Vf),nc=At({headers:Go,certificate:ot,links:ze},{headers:[],links:[]});function ec(e,t,n,{headers:r,certificate:o,links:s}){let i=n;for(let c of r)
-A(G(c.previous,z(i.encoded)),"headers","a header does not follow the one before it"),i=c;return{...ur(e,s,{named:t,message:Wn(i),certificate:o},"block"),signed:Number(
-i.height)}}function rc(e,t,n,r,o){try{return ec(e,t,n,r)}catch(s){if(!o||!(s instanceof it))throw s;try{return ec(e,"",n,o)}catch(i){throw i instanceof it?s:i}}}var Kf=At({digest:mt,countSlice:ot,skip:ot},{skip:W}),jf=At({batches:$t(Kf,Xn),clock:Be,horizon:Be},{clock:0n,horizon:0n}),zo=(e,t)=>((e[t>>>3]??0)>>(t&7)&1)===
-1;function sc(e,t){let n=0;for(let r=0;r<t;r++)zo(e,r)&&n++;return n}function Yf(e){let t=$o(e,"index"),{skip:n}=e;A(n.length===0||n.length===Math.ceil(t/8),"in\
+possible");let u=yr(o,t,f,l);return A(u,"record","the record slice does not match the batch's digest"),u}var Vf=4096,Zo=4,Go=$t(ve,Vf),nc=At({headers:Go,certificate:ot,links:Fe},{headers:[],links:[]});function ec(e,t,n,{headers:r,certificate:o,links:s}){let i=n;for(let c of r)
+A(G(c.previous,F(i.encoded)),"headers","a header does not follow the one before it"),i=c;return{...ur(e,s,{named:t,message:Wn(i),certificate:o},"block"),signed:Number(
+i.height)}}function rc(e,t,n,r,o){try{return ec(e,t,n,r)}catch(s){if(!o||!(s instanceof it))throw s;try{return ec(e,"",n,o)}catch(i){throw i instanceof it?s:i}}}var Kf=At({digest:mt,countSlice:ot,skip:ot},{skip:W}),jf=At({batches:$t(Kf,Xn),clock:Be,horizon:Be},{clock:0n,horizon:0n}),Fo=(e,t)=>((e[t>>>3]??0)>>(t&7)&1)===
+1;function sc(e,t){let n=0;for(let r=0;r<t;r++)Fo(e,r)&&n++;return n}function Yf(e){let t=$o(e,"index"),{skip:n}=e;A(n.length===0||n.length===Math.ceil(t/8),"in\
 dex","a batch's skip has the wrong size");let r=t-sc(n,8*n.length);return A(r>=0,"index","a batch skips more records than it has"),r}var oc=e=>e.reduce((t,n)=>t+
-n,0);function ic(e,t){let{batches:n,clock:r,horizon:o}=se(jf,t,"index"),s=n.map(Qn);r&&s.push(z("clock",Qt(r))),o&&s.push(z("horizon",Qt(o))),A(s.length===e.leaves&&
+n,0);function ic(e,t){let{batches:n,clock:r,horizon:o}=se(jf,t,"index"),s=n.map(Qn);r&&s.push(F("clock",Qt(r))),o&&s.push(F("horizon",Qt(o))),A(s.length===e.leaves&&
 G(jn(s),e.header.root),"index","the batches are not those of the block");let i=n.map(Yf),c=n[e.place];return A(BigInt(oc(i))===e.header.values,"index","the batc\
 hes do not add up to the block's values"),A(c&&G(c.digest,e.digest)&&G(c.skip,e.skip),"index","the value's batch is not at its place"),oc(i.slice(0,e.place))+e.
 record-sc(e.skip,e.record)}function cc(e){return e instanceof Uint8Array||ArrayBuffer.isView(e)&&e.constructor.name==="Uint8Array"}function Xf(e){if(typeof e!="boolean")throw new Error(`b\
 oolean expected, not ${e}`)}function gt(e,...t){if(!cc(e))throw new Error("Uint8Array expected");if(t.length>0&&!t.includes(e.length))throw new Error("Uint8Array expected of length "+t+", \
 got length="+e.length)}function Nn(e,t=!0){if(e.destroyed)throw new Error("Hash instance has been destroyed");if(t&&e.finished)throw new Error("Hash#digest() has already been called")}
-function Fo(e,t){gt(e);let n=t.outputLen;if(e.length<n)throw new Error("digestInto() expects output buffer of length at least "+n)}function ac(e){return new Uint8Array(
-e.buffer,e.byteOffset,e.byteLength)}function Ft(e){return new Uint32Array(e.buffer,e.byteOffset,Math.floor(e.byteLength/4))}function Vt(...e){for(let t=0;t<e.length;t++)
+function zo(e,t){gt(e);let n=t.outputLen;if(e.length<n)throw new Error("digestInto() expects output buffer of length at least "+n)}function ac(e){return new Uint8Array(
+e.buffer,e.byteOffset,e.byteLength)}function zt(e){return new Uint32Array(e.buffer,e.byteOffset,Math.floor(e.byteLength/4))}function Vt(...e){for(let t=0;t<e.length;t++)
 e[t].fill(0)}function ln(e){return new DataView(e.buffer,e.byteOffset,e.byteLength)}var Wf=new Uint8Array(new Uint32Array([287454020]).buffer)[0]===68;function Qf(e){if(typeof e!="string")throw new Error("string expected");return new Uint8Array(new TextEncoder().encode(e))}function un(e){if(typeof e=="string")e=Qf(e);else if(cc(e))e=Ke(e);else throw new Error("Uint8Array expected, got "+typeof e);return e}function fc(e,t){if(e.length!==t.length)return!1;let n=0;for(let r=0;r<e.length;r++)n|=e[r]^t[r];return n===0}var lc=(e,t)=>{function n(r,...o){if(gt(r),!Wf)throw new Error("Non little-endian hardware is not yet supported");if(e.nonceLength!==void 0){let l=o[0];if(!l)throw new Error(
 "nonce / iv required");e.varSizeNonce?gt(l):gt(l,e.nonceLength)}let s=e.tagLength;s&&o[1]!==void 0&&gt(o[1]);let i=t(r,...o),c=(l,u)=>{if(u!==void 0){if(l!==2)throw new Error(
 "cipher output not supported");gt(u)}},a=!1;return{encrypt(l,u){if(a)throw new Error("cannot encrypt() twice with same key + nonce");return a=!0,gt(l),c(i.encrypt.
@@ -699,7 +699,7 @@ u),i.decrypt(l,u)}}}return Object.assign(n,e),n};function uc(e,t,n=!0){if(t===vo
 ngth, expected "+e+", got: "+t.length);if(n&&!Un(t))throw new Error("invalid output, must be aligned");return t}function xr(e,t,n,r){if(typeof e.setBigUint64=="\
 function")return e.setBigUint64(t,n,r);let o=BigInt(32),s=BigInt(4294967295),i=Number(n>>o&s),c=Number(n&s),a=r?4:0,f=r?0:4;e.setUint32(t+a,i,r),e.setUint32(t+f,
 c,r)}function dc(e,t,n){Xf(n);let r=new Uint8Array(16),o=ln(r);return xr(o,0,BigInt(t),n),xr(o,8,BigInt(e),n),r}function Un(e){return e.byteOffset%4===0}function Ke(e){
-return Uint8Array.from(e)}var he=16,Ko=new Uint8Array(16),te=Ft(Ko),Jf=225,tl=(e,t,n,r)=>{let o=r&1;return{s3:n<<31|r>>>1,s2:t<<31|n>>>1,s1:e<<31|t>>>1,s0:e>>>1^Jf<<24&-(o&1)}},Lt=e=>(e>>>
+return Uint8Array.from(e)}var he=16,Ko=new Uint8Array(16),te=zt(Ko),Jf=225,tl=(e,t,n,r)=>{let o=r&1;return{s3:n<<31|r>>>1,s2:t<<31|n>>>1,s1:e<<31|t>>>1,s0:e>>>1^Jf<<24&-(o&1)}},Lt=e=>(e>>>
 0&255)<<24|(e>>>8&255)<<16|(e>>>16&255)<<8|e>>>24&255|0;function el(e){e.reverse();let t=e[15]&1,n=0;for(let r=0;r<e.length;r++){let o=e[r];e[r]=o>>>1|n,n=(o&1)<<
 7}return e[0]^=-t&225,e}var nl=e=>e>64*1024?8:e>1024?4:2,Er=class{constructor(t,n){this.blockLen=he,this.outputLen=he,this.s0=0,this.s1=0,this.s2=0,this.s3=0,this.
 finished=!1,t=un(t),gt(t,16);let r=ln(t),o=r.getUint32(0,!1),s=r.getUint32(4,!1),i=r.getUint32(8,!1),c=r.getUint32(12,!1),a=[];for(let p=0;p<128;p++)a.push({s0:Lt(
@@ -707,24 +707,24 @@ o),s1:Lt(s),s2:Lt(i),s3:Lt(c)}),{s0:o,s1:s,s2:i,s3:c}=tl(o,s,i,c);let f=nl(n||10
 ted 2, 4 or 8");this.W=f;let u=128/f,d=this.windowSize=2**f,h=[];for(let p=0;p<u;p++)for(let m=0;m<d;m++){let y=0,b=0,w=0,g=0;for(let E=0;E<f;E++){if(!(m>>>f-E-
 1&1))continue;let{s0:O,s1:_,s2:U,s3:B}=a[f*p+E];y^=O,b^=_,w^=U,g^=B}h.push({s0:y,s1:b,s2:w,s3:g})}this.t=h}_updateBlock(t,n,r,o){t^=this.s0,n^=this.s1,r^=this.s2,
 o^=this.s3;let{W:s,t:i,windowSize:c}=this,a=0,f=0,l=0,u=0,d=(1<<s)-1,h=0;for(let p of[t,n,r,o])for(let m=0;m<4;m++){let y=p>>>8*m&255;for(let b=8/s-1;b>=0;b--){
-let w=y>>>s*b&d,{s0:g,s1:E,s2:S,s3:O}=i[h*c+w];a^=g,f^=E,l^=S,u^=O,h+=1}}this.s0=a,this.s1=f,this.s2=l,this.s3=u}update(t){Nn(this),t=un(t),gt(t);let n=Ft(t),r=Math.
+let w=y>>>s*b&d,{s0:g,s1:E,s2:S,s3:O}=i[h*c+w];a^=g,f^=E,l^=S,u^=O,h+=1}}this.s0=a,this.s1=f,this.s2=l,this.s3=u}update(t){Nn(this),t=un(t),gt(t);let n=zt(t),r=Math.
 floor(t.length/he),o=t.length%he;for(let s=0;s<r;s++)this._updateBlock(n[s*4+0],n[s*4+1],n[s*4+2],n[s*4+3]);return o&&(Ko.set(t.subarray(r*he)),this._updateBlock(
-te[0],te[1],te[2],te[3]),Vt(te)),this}destroy(){let{t}=this;for(let n of t)n.s0=0,n.s1=0,n.s2=0,n.s3=0}digestInto(t){Nn(this),Fo(t,this),this.finished=!0;let{s0:n,
-s1:r,s2:o,s3:s}=this,i=Ft(t);return i[0]=n,i[1]=r,i[2]=o,i[3]=s,t}digest(){let t=new Uint8Array(he);return this.digestInto(t),this.destroy(),t}},Vo=class extends Er{constructor(t,n){
-t=un(t),gt(t);let r=el(Ke(t));super(r,n),Vt(r)}update(t){t=un(t),Nn(this);let n=Ft(t),r=t.length%he,o=Math.floor(t.length/he);for(let s=0;s<o;s++)this._updateBlock(
+te[0],te[1],te[2],te[3]),Vt(te)),this}destroy(){let{t}=this;for(let n of t)n.s0=0,n.s1=0,n.s2=0,n.s3=0}digestInto(t){Nn(this),zo(t,this),this.finished=!0;let{s0:n,
+s1:r,s2:o,s3:s}=this,i=zt(t);return i[0]=n,i[1]=r,i[2]=o,i[3]=s,t}digest(){let t=new Uint8Array(he);return this.digestInto(t),this.destroy(),t}},Vo=class extends Er{constructor(t,n){
+t=un(t),gt(t);let r=el(Ke(t));super(r,n),Vt(r)}update(t){t=un(t),Nn(this);let n=zt(t),r=t.length%he,o=Math.floor(t.length/he);for(let s=0;s<o;s++)this._updateBlock(
 Lt(n[s*4+3]),Lt(n[s*4+2]),Lt(n[s*4+1]),Lt(n[s*4+0]));return r&&(Ko.set(t.subarray(o*he)),this._updateBlock(Lt(te[3]),Lt(te[2]),Lt(te[1]),Lt(te[0])),Vt(te)),this}digestInto(t){
-Nn(this),Fo(t,this),this.finished=!0;let{s0:n,s1:r,s2:o,s3:s}=this,i=Ft(t);return i[0]=n,i[1]=r,i[2]=o,i[3]=s,t.reverse()}};function hc(e){let t=(r,o)=>e(o,r.length).
+Nn(this),zo(t,this),this.finished=!0;let{s0:n,s1:r,s2:o,s3:s}=this,i=zt(t);return i[0]=n,i[1]=r,i[2]=o,i[3]=s,t.reverse()}};function hc(e){let t=(r,o)=>e(o,r.length).
 update(un(r)).digest(),n=e(new Uint8Array(16),0);return t.outputLen=n.outputLen,t.blockLen=n.blockLen,t.create=(r,o)=>e(r,o),t}var jo=hc((e,t)=>new Er(e,t)),rl=hc(
 (e,t)=>new Vo(e,t));var Xo=16,ol=4,Br=new Uint8Array(Xo),sl=283;function Wo(e){return e<<1^sl&-(e>>7)}function pc(e,t){let n=0;for(;t>0;t>>=1)n^=e&-(t&1),e=Wo(e);return n}var il=(()=>{
 let e=new Uint8Array(256);for(let n=0,r=1;n<256;n++,r^=Wo(r))e[n]=r;let t=new Uint8Array(256);t[0]=99;for(let n=0;n<255;n++){let r=e[255-n];r|=r<<8,t[e[n]]=(r^r>>
 4^r>>5^r>>6^r>>7^99)&255}return Vt(e),t})();var cl=e=>e<<24|e>>>8,Yo=e=>e<<8|e>>>24;function al(e,t){if(e.length!==256)throw new Error("Wrong sbox length");let n=new Uint32Array(256).map((f,l)=>t(e[l])),r=n.map(Yo),o=r.map(Yo),s=o.map(Yo),i=new Uint32Array(
 256*256),c=new Uint32Array(256*256),a=new Uint16Array(256*256);for(let f=0;f<256;f++)for(let l=0;l<256;l++){let u=f*256+l;i[u]=n[f]^r[l],c[u]=o[f]^s[l],a[u]=e[f]<<
 8|e[l]}return{sbox:e,sbox2:a,T0:n,T1:r,T2:o,T3:s,T01:i,T23:c}}var bc=al(il,e=>pc(e,3)<<24|e<<16|e<<8|pc(e,2));var fl=(()=>{let e=new Uint8Array(16);for(let t=0,n=1;t<16;t++,n=Wo(n))e[t]=n;return e})();function ll(e){gt(e);let t=e.length;if(![16,24,32].includes(t))throw new Error(
-"aes: invalid key size, should be 16, 24 or 32, got "+t);let{sbox2:n}=bc,r=[];Un(e)||r.push(e=Ke(e));let o=Ft(e),s=o.length,i=a=>Rn(n,a,a,a,a),c=new Uint32Array(
+"aes: invalid key size, should be 16, 24 or 32, got "+t);let{sbox2:n}=bc,r=[];Un(e)||r.push(e=Ke(e));let o=zt(e),s=o.length,i=a=>Rn(n,a,a,a,a),c=new Uint32Array(
 t+28);c.set(o);for(let a=s;a<c.length;a++){let f=c[a-1];a%s===0?f=i(cl(f))^fl[a/s-1]:s>6&&a%s===4&&(f=i(f)),c[a]=c[a-s]^f}return Vt(...r),c}function vr(e,t,n,r,o,s){return e[n<<8&65280|r>>>8&255]^t[o>>>8&65280|s>>>24&255]}function Rn(e,t,n,r,o){return e[t&255|n&65280]|e[r>>>16&255|o>>>16&65280]<<16}
 function mc(e,t,n,r,o){let{sbox2:s,T01:i,T23:c}=bc,a=0;t^=e[a++],n^=e[a++],r^=e[a++],o^=e[a++];let f=e.length/4-2;for(let p=0;p<f;p++){let m=e[a++]^vr(i,c,t,n,r,
 o),y=e[a++]^vr(i,c,n,r,o,t),b=e[a++]^vr(i,c,r,o,t,n),w=e[a++]^vr(i,c,o,t,n,r);t=m,n=y,r=b,o=w}let l=e[a++]^Rn(s,t,n,r,o),u=e[a++]^Rn(s,n,r,o,t),d=e[a++]^Rn(s,r,
-o,t,n),h=e[a++]^Rn(s,o,t,n,r);return{s0:l,s1:u,s2:d,s3:h}}function Sr(e,t,n,r,o){gt(n,Xo),gt(r),o=uc(r.length,o);let s=n,i=Ft(s),c=ln(s),a=Ft(r),f=Ft(o),l=t?0:12,u=r.length,d=c.getUint32(l,t),{s0:h,s1:p,s2:m,s3:y}=mc(e,
+o,t,n),h=e[a++]^Rn(s,o,t,n,r);return{s0:l,s1:u,s2:d,s3:h}}function Sr(e,t,n,r,o){gt(n,Xo),gt(r),o=uc(r.length,o);let s=n,i=zt(s),c=ln(s),a=zt(r),f=zt(o),l=t?0:12,u=r.length,d=c.getUint32(l,t),{s0:h,s1:p,s2:m,s3:y}=mc(e,
 i[0],i[1],i[2],i[3]);for(let w=0;w+4<=a.length;w+=4)f[w+0]=a[w+0]^h,f[w+1]=a[w+1]^p,f[w+2]=a[w+2]^m,f[w+3]=a[w+3]^y,d=d+1>>>0,c.setUint32(l,d,t),{s0:h,s1:p,s2:m,
 s3:y}=mc(e,i[0],i[1],i[2],i[3]);let b=Xo*Math.floor(a.length/ol);if(b<u){let w=new Uint32Array([h,p,m,y]),g=ac(w);for(let E=b,S=0;E<u;E++,S++)o[E]=r[E]^g[S];Vt(
 w)}return o}function ul(e,t,n,r,o){let s=o?o.length:0,i=e.create(n,r.length+s);o&&i.update(o);let c=dc(8*r.length,8*s,t);i.update(r),i.update(c);let a=i.digest();return Vt(
@@ -735,8 +735,8 @@ xk:c,authKey:a,counter:f,tagMask:l}}return{encrypt(c){let{xk:a,authKey:f,counter
 Sr(a,!1,l,c,d.subarray(0,c.length));let p=s(f,u,d.subarray(0,d.length-o));return h.push(p),d.set(p,c.length),Vt(...h),d},decrypt(c){let{xk:a,authKey:f,counter:l,
 tagMask:u}=i(),d=[a,f,u,l];Un(c)||d.push(c=Ke(c));let h=c.subarray(0,-o),p=c.subarray(-o),m=s(f,u,h);if(d.push(m),!fc(m,p))throw new Error("aes/gcm: invalid gha\
 sh tag");let y=Sr(a,!1,l,h);return Vt(...d),y}}});var Ar="abad/sealed/v1",Qo="abad/envelope/v1",Jo=8,dl=32,ts=96,hl=16,pl=64,yc=64,wc=128,ml={malformed:"it is cut short, or has a length that nothing sealed has",
-forged:"its signature is wrong",garbled:"it does not decrypt"},Ct=class extends Error{name="Shut";constructor(t){super(ml[t]),this.reason=t}},_r=e=>z(e.bytes).subarray(
-0,Jo),xc=e=>Math.max(yc,2**(32-Math.clz32(e))),Ec=e=>M("abad/opened/v1",e),Bc=(e,t,n,r)=>gc(z("abad/kem/v1",e.subarray(-ts),_o(Gt.pairing(t,n))),new Uint8Array(
+forged:"its signature is wrong",garbled:"it does not decrypt"},Ct=class extends Error{name="Shut";constructor(t){super(ml[t]),this.reason=t}},_r=e=>F(e.bytes).subarray(
+0,Jo),xc=e=>Math.max(yc,2**(32-Math.clz32(e))),Ec=e=>M("abad/opened/v1",e),Bc=(e,t,n,r)=>gc(F("abad/kem/v1",e.subarray(-ts),_o(Gt.pairing(t,n))),new Uint8Array(
 12),M(e,r));function vc(e,t,n,r,o){let s=fr(),i=M(o),c=new Uint8Array(xc(i.length));return c.set(i),c[i.length]=wc,e=M(e,To(Gt.G2.Point.BASE,s).toBytes(!0)),M(e,
 Bc(e,To(ar(n),s),t.point,r).encrypt(c))}function Sc(e,t,n){let r=e.length-n-ts-hl;if(!G(e.subarray(0,t.length),M(t))||r<yc||r!==xc(r-1))throw new Ct("malformed")}
 function Ac(e,t,n,r){let o=M(e.subarray(0,t+ts)),s=Ao(o.subarray(t)),i=So(n);if(!s||!i)throw new Ct("garbled");let c;try{c=Bc(o,i,s,r).decrypt(e.subarray(o.length))}catch{
@@ -746,14 +746,14 @@ return!1}}function Ln(e){let t=Ar.length+Jo,n=t+de,r=n+dl,o=e.subarray(0,-pl);Sc
 rged");return{keyID:o.subarray(Ar.length,t),id:o.subarray(t,n),message:Ec(s),open:i=>Ac(o,r,i,W)}}function gl(e,t,n){let r=st(e),o=Pt(t);if(o?.length!==de)throw new TypeError(
 "an id has 32 hexadecimal digits");let s=ut.utils.randomSecretKey(),i=ut.getPublicKey(s),c=vc(M(Ar,_r(r),o,i),r,Ec(i),W,n);return M(c,ut.sign(c,s))}var yl=(e,t)=>Ln(
 e).open(Pt(t)??W);function wl(e,t,n,r){let o=st(e);return vc(M(Qo,_r(o)),o,Tn(t),n,r)}function xl(e,t,n){let r=Qo.length+Jo;return Sc(e,Qo,r),Ac(e,r,Pt(t)??W,n)}
-var El=(e,t,n)=>st(e).signed(Tn(t),Pt(n)??W);function Bl(e,t){let{bytes:n,point:r}=st(e),o=Tn(t);return{key:n.slice(),message:o,pairing:Gt.pairing(ar(o),r)}}var Cn=Kn(32),vl=At({header:ve,certificate:ot,digest:mt,place:Cn,leaves:Cn,path:$t(mt),record:Cn,begin:Cn,countSlice:ot,endsSlice:ot,recordSlice:ot,skip:ot,links:ze,
+var El=(e,t,n)=>st(e).signed(Tn(t),Pt(n)??W);function Bl(e,t){let{bytes:n,point:r}=st(e),o=Tn(t);return{key:n.slice(),message:o,pairing:Gt.pairing(ar(o),r)}}var Cn=Kn(32),vl=At({header:ve,certificate:ot,digest:mt,place:Cn,leaves:Cn,path:$t(mt),record:Cn,begin:Cn,countSlice:ot,endsSlice:ot,recordSlice:ot,skip:ot,links:Fe,
 headers:Go,format:Cn},{path:[],skip:W,links:[],headers:[],format:0});function _c(e,t){let n=t.integer("block"),r=t.integer("index"),o=t.hex("id",de),s=t.base64(
 "value"),i=t.string("key"),c=t.base64("index_proof"),a=se(vl,t.base64("proof"),"encoding"),{header:f}=a;A(a.format===(a.headers.length>0?Zo:0),"encoding",a.format>
 Zo?eo:"the wrong format");let l=t.base64("endorsement"),u=l.length>0?se(nc,l,"encoding"):null;A(f.height===BigInt(n),"block","the proof is of another block"),A(
 a.place<a.leaves&&a.leaves<=Xn,"batch","no block has such a place");let d=Yn(Qn(a),a.place,a.leaves,a.path);A(d&&G(d,f.root),"batch","the path does not lead to \
-the block's root"),A(!zo(a.skip,a.record),"taken","the block has skipped this record");let h=tc(a);A(G(h.subarray(0,de),o)&&G(h.subarray(de),s),"value","the pro\
+the block's root"),A(!Fo(a.skip,a.record),"taken","the block has skipped this record");let h=tc(a);A(G(h.subarray(0,de),o)&&G(h.subarray(de),s),"value","the pro\
 of is of another id or value");let p=c.length>0;A(r<f.values,"index","the block has fewer values"),A(!p||ic(a,c)===r,"index","the value has another index");let{
-key:m,earlier:y,signed:b}=rc(e,i,f,a,u);return{proved:{block:n,index:r,indexProved:p,id:Z(o),value:s,time:new Date(Number(f.time)),hash:Z(z(f.encoded)),key:m.hex,
+key:m,earlier:y,signed:b}=rc(e,i,f,a,u);return{proved:{block:n,index:r,indexProved:p,id:Z(o),value:s,time:new Date(Number(f.time)),hash:Z(F(f.encoded)),key:m.hex,
 signed:b},keyOfEra:y.find(({era:g})=>g>=f.era)?.key??m}}var es=(e,t)=>_c(st(e),new nt(t)).proved;function Sl(e,t){let n=st(e),r=new nt(t),o=r.hex("opening"),{proved:s,
 keyOfEra:i}=_c(n,r);try{let c=Ln(s.value);return A(Z(c.id)===s.id,"opening","the value is sealed for another id"),G(c.keyID,_r(i))?(A(i.signed(c.message,o),"ope\
 ning","the opening is not the cluster's signature for this value"),{...s,text:c.open(o)}):{...s,text:null}}catch(c){throw c instanceof Ct?new it("opening","the \
@@ -824,7 +824,7 @@ function os(e,t={}){let n={s:e,p:0,d:t.maxDepth??1e3,bi:t.integersAsBigInt??!1,l
 "drop"?1:0},r=Object.create(null),o=Object.create(null),s,i=!1,c=r,a=o;for(e.charCodeAt(0)===65279&&n.p++,Kt(n);n.p<e.length;){if(e.charCodeAt(n.p)===91){let f=e.
 charCodeAt(++n.p)===91;s=n.p+=+f,i=!1;let l=kr(n,93);f&&(e.charCodeAt(n.p)!==93&&H.x("expected end of table array declaration",n),n.p++);let u=Ic(n,l,r,o,f?2:1);
 u?(a=u[2],c=u[1]):(Nc(n,u,s),i=!0)}else{s=n.p;let f=kr(n),l=Ic(n,f,c,a,0);!l&&!i&&Nc(n,l,s),Kt(n,!0,!0);let u=Mn(n,void 0);l&&!i&&(l[1][l[0]]=u)}Kt(n,!0),n.p<e.
-length&&(s=e.charCodeAt(n.p))!==10&&(s!==13||e.charCodeAt(n.p+1)!==10)&&H.x("each key-value declaration must be followed by an end-of-line",n),Kt(n)}return r}var Rh=!!"".isWellFormed;var Nl=1<<20,Uc=({hostname:e})=>/^(localhost|127(\.\d+){3}|\[::1\]|\[::ffff:7f..:\w+\])$/.test(e),Rc=e=>e.startsWith("http:")&&!Uc(new URL(e));function is(e){let t=String(
+length&&(s=e.charCodeAt(n.p))!==10&&(s!==13||e.charCodeAt(n.p+1)!==10)&&H.x("each key-value declaration must be followed by an end-of-line",n),Kt(n)}return r}var Lh=!!"".isWellFormed;var Nl=1<<20,Uc=({hostname:e})=>/^(localhost|127(\.\d+){3}|\[::1\]|\[::ffff:7f..:\w+\])$/.test(e),Rc=e=>e.startsWith("http:")&&!Uc(new URL(e));function is(e){let t=String(
 e).trim(),n=!t.includes("://"),r;try{r=new URL(n?"https://"+t:t),n&&Uc(r)&&(r=new URL("http://"+t))}catch{r=null}if(!r||!/^https?:$/.test(r.protocol)||r.username||
 r.password||r.search||r.hash)throw new TypeError("the address of a node is host:port, or an http or https URL without a user or a query");return r.origin+r.pathname.
 replace(/\/+$/,"")}function ss(e,t,n){if(typeof e!="string"||e.length!==t||/[^0-9a-f]/i.test(e))throw new TypeError(`cluster.toml: ${n} does not have ${t} hexad\
@@ -842,105 +842,107 @@ e.status===t,Hn=e=>ke(e,404)&&e.code==="not_found";var Rl=64,Ll=4,Cl=1<<18,Dl=65
 read())?.value}}}),Pn=class e{#t=new Set;#e=!1;constructor(t,n){this.deadline=dt()+t,this.signal=n}get left(){return this.#e||this.signal?.aborted?0:Math.max(0,
 this.deadline-dt())}within(t){return new e(Math.min(t,this.left),this.signal)}stop=()=>{this.#e=!0;for(let t of this.#t)t()};wait(t,n){let r,o;return new Promise(
 (s,i)=>{this.#t.add(r=()=>s(void 0)),this.signal?.addEventListener("abort",this.stop),o=setTimeout(r,Math.max(0,Math.min(t,this.left,2**31-1))),n?.then(c=>s({value:c}),
-i)}).finally(()=>{clearTimeout(o),this.#t.delete(r),this.#t.size===0&&this.signal?.removeEventListener("abort",this.stop)})}},dn=class{#t=new AbortController;#e;#n;#r=!1;#o="";#s;#c;constructor(t,n){
-this.#e=t,this.#s=this.#c=n}renew(){this.#s=this.#c}async#a(t){let n=dt(),r;try{r=await this.#e.wait(this.#s,t)}catch(o){let{message:s,unsent:i,untrusted:c}=o;throw new K(
-this.#i(c?`its certificate is not trusted: ${s}`:s),{unsent:i,passing:!c})}if(!r)throw new K("it does not answer in time",{code:"silent"});return this.#s-=dt()-
-n,r.value}#i(t){return typeof t!="string"?"":(this.#o?t.replaceAll(this.#o,"[token]"):t).slice(0,ql).replace(/[\p{Cc}\p{Cf}]/gu," ")}async open(t,n,r){this.#o=r.
-headers.Authorization?.slice(7)??"",this.#s+=(r.body?.length??0)/Rl;let o=this.#n=await this.#a(t.send(n,{...r,signal:this.#t.signal}));if(o.status===200||o.status===
+i)}).finally(()=>{clearTimeout(o),this.#t.delete(r),this.#t.size===0&&this.signal?.removeEventListener("abort",this.stop)})}},dn=class{#t=new AbortController;#e;#n;#r=!1;#s="";#o;#c;constructor(t,n){
+this.#e=t,this.#o=this.#c=n}renew(){this.#o=this.#c}async#a(t){let n=dt(),r;try{r=await this.#e.wait(this.#o,t)}catch(o){let{message:s,unsent:i,untrusted:c}=o;throw new K(
+this.#i(c?`its certificate is not trusted: ${s}`:s),{unsent:i,passing:!c})}if(!r)throw new K("it does not answer in time",{code:"silent"});return this.#o-=dt()-
+n,r.value}#i(t){return typeof t!="string"?"":(this.#s?t.replaceAll(this.#s,"[token]"):t).slice(0,ql).replace(/[\p{Cc}\p{Cf}]/gu," ")}async open(t,n,r){this.#s=r.
+headers.Authorization?.slice(7)??"",this.#o+=(r.body?.length??0)/Rl;let o=this.#n=await this.#a(t.send(n,{...r,signal:this.#t.signal}));if(o.status===200||o.status===
 202)return o;let s=o.header("retry-after"),i=/^\d+$/.test(s)?1e3*Number(s):Date.parse(s)-Date.now();throw this.failure(o.status,await this.json(Dl).catch(()=>null),
 dt()+(i||0))}failure(t,n,r){let o=this.#i(n?.error),s=this.#i(n?.hint),i=this.#i(n?.code)||(o&&t===404?"not_found":""),c=Number.isSafeInteger(n?.first)?n.first:
-void 0;return new K((o||`HTTP status ${t}`)+(s&&` (${s})`),{status:t,code:i,first:c,retryAt:r})}async read(){let t=await this.#a(this.#n.read());return t?this.#s=
-Math.min(this.#c,this.#s+t.length/Ll):this.#r=!0,t}async json(t){let n=new TextDecoder,r="",o=0;for(let s;s=await this.read();r+=n.decode(s,{stream:!0}))if((o+=
+void 0;return new K((o||`HTTP status ${t}`)+(s&&` (${s})`),{status:t,code:i,first:c,retryAt:r})}async read(){let t=await this.#a(this.#n.read());return t?this.#o=
+Math.min(this.#c,this.#o+t.length/Ll):this.#r=!0,t}async json(t){let n=new TextDecoder,r="",o=0;for(let s;s=await this.read();r+=n.decode(s,{stream:!0}))if((o+=
 s.length)>t)throw _t(`it has more than ${t} bytes`);return Cc(r)}async*events(t){let n=new TextDecoder,r="",o="",s="",i=0;for(let c;c=await this.read();)for(let[
 a,f]of n.decode(c,{stream:!0}).split(`
 `).entries()){if(a>0&&(r.startsWith("event:")?o=r.slice(6).trim():r.startsWith("data:")?s+=r.slice(5):(r===""||r==="\r")&&((o==="value"||o==="gap")&&(yield{name:o,
 data:Cc(s)}),[o,s,i]=["","",0]),r=""),(i+=f.length+1)>t)throw _t(`an event has more than ${t} bytes`);r+=f}}close(){this.#r||this.#t.abort()}};function Cc(e){for(let t=0,
 n=/[,[{]/g;n.test(e);)if(++t>Cl)throw _t("it has too many elements");try{return JSON.parse(e)}catch{throw _t("it is not JSON")}}function Ot(e,t){try{return t(new nt(
 e))}catch(n){throw n instanceof it?_t(n.reason):n}}function Ir(e){if(typeof e!="string"&&!(e instanceof Uint8Array))throw new TypeError("a value is a string or \
-a Uint8Array");if(e.length===0)throw new TypeError("a value has at least one byte");return M(e)}var Ie=5e3,as=1e3,Ml=1e3,us=32,qc=1<<20,Mc=8<<20,Hc=3,Hl=50,Pl=2e3,$l=e=>({cluster:Z(e.hex("cluster",32)),size:e.integer("nodes"),ready:e.flag("ready"),height:e.
+a Uint8Array");if(e.length===0)throw new TypeError("a value has at least one byte");return M(e)}var Ie=5e3,as=1e3,Ml=1e3,us=32,Hl=1e3,qc=1<<20,Mc=8<<20,Hc=3,Pl=50,$l=2e3,Zl=e=>({cluster:Z(e.hex("cluster",32)),size:e.integer("nodes"),ready:e.flag("ready"),height:e.
 integer("height"),behind:e.integer("behind"),rules:e.integer("rules"),idTime:e.integer("id_time"),maxValue:e.integer("max_value")}),Nr=e=>Math.max(0,Math.floor(
-(e-1)/3)),Pc=e=>Math.min(Pl,Hl*2**e)*(.5+Math.random()/2),ls=e=>e!==void 0&&!(e instanceof K&&e.passing),Ur=e=>ls(e)?1/0:e instanceof K?e.retryAt:0;function Ne(e,t){
+(e-1)/3)),Pc=e=>Math.min($l,Pl*2**e)*(.5+Math.random()/2),ls=e=>e!==void 0&&!(e instanceof K&&e.passing),Ur=e=>ls(e)?1/0:e instanceof K?e.retryAt:0;function Ne(e,t){
 let n=new Map;for(let r of e){let o=t(r);n.set(o,[...n.get(o)??[],r])}return[...n.values()].sort((r,o)=>o.length-r.length)}var $n=e=>Ne([...e],([,{message:t}])=>t).
 map(t=>`${t.map(([{url:n}])=>n).join(", ")}: ${t[0][1].message}`).join("; ")||"no node was asked in time",fs=e=>Ne([...e].filter(t=>t instanceof K).filter(t=>t.
-refusal),t=>t.status)[0]??[],Rr=class{all;#t=0;#e;#n;#r;#o=!1;constructor(t,n,{id:r,key:o,size:s=0,token:i,timeout:c}){this.all=Ne(t,({url:a})=>a).map(([a])=>({
+refusal),t=>t.status)[0]??[],Rr=class{all;#t=0;#e;#n;#r;#s=!1;constructor(t,n,{id:r,key:o,size:s=0,token:i,timeout:c}){this.all=Ne(t,({url:a})=>a).map(([a])=>({
 url:a.url,link:n(a),came:-1/0})),this.#e=i?{Authorization:"Bearer "+i}:{},this.#n=s,this.id=r,this.key=o,this.timeout=c,this.several=this.all.length>1,this.liars=
 Math.min(this.all.length-1,Math.max(1,Nr(this.all.length))),this.most=Math.max(this.all.length-this.liars,this.liars+1)}get needed(){let t=this.all.map(n=>n.status?.
 size??0).sort((n,r)=>r-n);return this.several?1+Math.max(this.liars,Nr(this.#n),Nr(t[Nr(t.length)])):1}call({signal:t,follow:n}){return new Pn(n?1/0:this.timeout,
 t)}patience(t){return Math.ceil(this.several?Math.min(Ie,Math.max(t.left/4,400)):Math.min(2*Ie,t.left))}headers(t){return{...this.#e,...this.id&&{"Abad-Cluster":this.
 id},...t}}async request(t,n,r,o,{body:s,headers:i,wait:c=0}={}){let a=new dn(n,c+this.patience(n)+(r.includes("fresh=true")?Ml:0));try{let{status:f}=await a.open(
 t.link,r,{body:s,headers:this.headers(i)}),l=await a.json(o);if(f===202)throw new K("it is not in a block yet");return l}finally{a.close()}}status=async(t,n,r)=>{
-let o=await this.request(t,n,"/v1/status"+(r?"?fresh=true":""),qc),s=Ot(o,$l);if(s.size===0)throw new K("it is not a node of abad",{passing:!1});return{document:o,
-status:s}};async#s(t){try{let{document:n,status:r}=await this.status(t,new Pn(4*Ie));[t.status,t.follower,t.failure]=[r,n.node===-1,void 0]}catch(n){t.failure=n,
+let o=await this.request(t,n,"/v1/status"+(r?"?fresh=true":""),qc),s=Ot(o,Zl);if(s.size===0)throw new K("it is not a node of abad",{passing:!1});return{document:o,
+status:s}};async#o(t){try{let{document:n,status:r}=await this.status(t,new Pn(4*Ie));[t.status,t.follower,t.failure]=[r,n.node===-1,void 0]}catch(n){t.failure=n,
 t.link.leave?.()}t.status?.ready===!1&&t.link.leave?.(),[t.came,t.asking]=[dt(),void 0]}async survey(t){let n=dt(),r=n+this.patience(t),o=s=>s.came>n-as;for(let s of this.
-all)s.came<n-as/2&&(s.asking??=this.#s(s));for(;;){let s=this.all.filter(l=>o(l)&&!l.failure),i=Ne(s,l=>l.status?.cluster),c=this.all.filter(l=>l.asking&&!o(l)&&
-(s.length===0||l.failure?.code!=="silent")),f=(s.length>=this.most&&(this.id||i.length===1)?c.some(l=>l.came<0)?Math.min(r,n+as):0:r)-dt();if(c.length===0||f<=0||
-t.left===0)return this.id||await this.#c(i,t),s;await t.wait(f,Promise.race(c.map(l=>l.asking)))}}async#c(t,n){let{key:r}=this,o=t.flat();if(r&&t.length>1){let i=await Promise.
-all(o.map(c=>this.request(c,n,"/v1/eras",Mc).then(a=>Oo(r,a)).catch(()=>null)));t=Ne(o.filter((c,a)=>i[a]),c=>c.status?.cluster)}let s=t[0]?.length>(t[1]?.length??
-0)?t[0]:[];for(let i of o)s.includes(i)||(i.failure=new K("the addresses belong to different clusters",{status:412,code:"other_cluster"}));s.length>=this.needed&&
-(this.id??=s[0].status?.cluster)}async#a(t,n,r,o){try{if(t.failure||!t.status)throw new K(t.failure?.message??"it does not answer in time",{...t.failure,unsent:!0});
-let s=await r(t);return n.delete(t),{value:s}}catch(s){if(!(s instanceof K||s instanceof it))throw s;return(o.left>0||!n.has(t))&&n.set(t,s),o.left>0&&s instanceof
-K&&!s.unsent&&(s.status===0||s.status>=500)&&t.link.leave?.(),null}}leave(t){this.all[this.#t]===t&&(this.#t=(this.#t+1)%this.all.length)}#i(t){let n=t.map(o=>o.
-status?.height??0).sort((o,s)=>s-o)[this.liars]??0,r=({status:o})=>+(!o?.ready||o.height+us<n);return[...this.all.slice(this.#t),...this.all.slice(0,this.#t)].sort(
-(o,s)=>r(o)-r(s))}async tour(t,n,r=o=>this.#f(t,o)){let o=new Map;for(let s=0;t.left>0;s++){let i=await this.survey(t),c=dt();for(let f of this.#i(i)){if(Ur(o.get(
-f))>dt()||t.left===0&&!f.failure)continue;let l=await this.#a(f,o,()=>n(f,i),t);if(l)return this.#t=this.all.indexOf(f),l.value;this.leave(f)}let a=Math.min(...this.
-all.map(f=>Ur(o.get(f))));if(a>=t.deadline||[...o.values()].filter(ls).length>=this.most)break;await t.wait(Math.max(a,c+Pc(s))-dt())}throw r(o)}#f(t,n,r=""){if(t.
-signal?.aborted)return t.signal.reason;let o=fs(n.values());return o.length>=Math.min(this.needed,this.all.length)?new Dt($n(n),o[0]):[...n.values()].find(s=>s instanceof
-it)??new je(n.size>0||!r?(r&&r+": ")+$n(n):r)}async#l(t,n,{size:r,entry:o}){let{rules:s=0,maxValue:i=0}=t.status??{};if(t.follower)throw new K("it is a read-onl\
-y follower",{status:403,code:"read_only"});if(o&&s<Hc)throw new K(`this cluster has no topics, which need protocol version ${Hc}`,{status:501,code:"no_topics"});
-if(i>0&&r>i)throw new K(`the write is too large: ${r} bytes, and the limit is ${i}`,{status:413,code:"too_large"});!this.#e.Authorization||this.#o||await this.request(
-t,n,"/v1/values",qc,{body:new Uint8Array,headers:{"Content-Type":"application/octet-stream"}}).catch(c=>{if(!c.status||c.status===401||c.status===403)throw c;this.#o||=
-c.status===422})}write(t,n,r,o){let s=!1,i=!1;return this.tour(t,async(c,a)=>(this.several&&await this.#l(c,t,r),o(c,a).catch(f=>{throw f.unsent||([s,i]=[!0,i||
-!f.refusal]),f.status===403&&(this.#o=!1),f})),c=>{let a=[...c.values()].filter(h=>h instanceof K).filter(h=>h.status>0),f=a.filter(h=>!["read_only","other_clus\
-ter"].includes(h.code)),l=fs(f)[0]??fs(a)[0];if(!s)return t.signal?.aborted?t.signal.reason:new Dt($n(c),l??{status:0,code:"unreachable"});let u=r.entry&&a.filter(
-h=>h.code==="bad_entry").length>=this.needed;return l&&(this.several?u:!i&&l.status!==410)?new Dt($n(c),l):new pe(n(),$n(c),l??a[0])})}async canvass(t,n,r){await this.
-survey(t);let o=new Map,s=new Map,i=t.within(1/0),c=()=>this.all.filter(l=>s.has(l)||!ls(o.get(l))).length>=this.needed,a;if(await Promise.all(this.all.map(async l=>{
-for(let u=0;i.left>0&&c()&&Ur(o.get(l))<i.deadline;u++){if(u>0&&await i.wait(Math.max(Ur(o.get(l))-dt(),Pc(u))),u>0&&await this.survey(i),i.left===0||s.has(l)&&
-s.size<this.needed)continue;let d=await this.#a(l,o,()=>n(l,i),i);d&&s.set(l,d.value),d&&s.size>=this.needed&&(a??=r([...s.values()],this.needed)),(a!==void 0||
-!c())&&i.stop()}})).finally(i.stop),a!==void 0)return a;let f=this.needed>this.all.length?`the client knows only ${this.all.length}`:`${s.size} have answered`;throw this.#f(
-t,o,`${this.needed} nodes must agree, and ${f}`)}confirm(t,n,r=JSON.stringify){return this.canvass(t,n,(o,s)=>Ne(o,r).find(i=>i.length>=s)).then(o=>o[0])}freshHeight(t){
-let n=new Map;return this.canvass(t,async(r,o)=>{let{height:s}=(await this.status(r,o,!0)).status;return n.has(r)||n.set(r,s),s},(r,o)=>{let s=[...n.values()].sort(
-(i,c)=>i-c)[o-1];return r.filter(i=>i>=s).length>=o?s:void 0})}async confirmedID(t){return await this.survey(t),this.id??=await this.confirm(t,async(n,r)=>(await this.
-status(n,r)).status.cluster)}async confirmedKey(t){let n=this.#r;if(this.key||n&&dt()-n.came<2*Ie)return this.key??n?.key;let r=async(s,i)=>Ot(await this.request(
-s,i,"/v1/eras",Mc),c=>Z(c.hex("key",96))),o=await(n?this.confirm(t.within(this.patience(t)),r).catch(()=>n.key):this.confirm(t,r));return this.#r={key:o,came:dt()},
-o}};var $c=0xfff000000000,Zl=2**36-1,hn=e=>crypto.getRandomValues(new Uint8Array(e));function Zc(e,t){return e[6]=t<<4|e[6]&15,e[8]=128|e[8]&63,Z(e.subarray(0,16))}
+all.filter(i=>i.came<n-as/2))s.asking??=o(s)?new Promise(i=>setTimeout(i)).then(()=>this.#o(s)):this.#o(s);for(;;){let s=this.all.filter(l=>o(l)&&!l.failure),i=Ne(
+s,l=>l.status?.cluster),c=this.all.filter(l=>l.asking&&!o(l)&&(s.length===0||l.failure?.code!=="silent")),f=(s.length>=this.most&&(this.id||i.length===1)?c.some(
+l=>l.came<0)?Math.min(r,n+as):0:r)-dt();if(c.length===0||f<=0||t.left===0)return this.id||await this.#c(i,t),s;await t.wait(f,Promise.race(c.map(l=>l.asking)))}}async#c(t,n){
+let{key:r}=this,o=t.flat();if(r&&t.length>1){let i=await Promise.all(o.map(c=>this.request(c,n,"/v1/eras",Mc).then(a=>Oo(r,a)).catch(()=>null)));t=Ne(o.filter((c,a)=>i[a]),
+c=>c.status?.cluster)}let s=t[0]?.length>(t[1]?.length??0)?t[0]:[];for(let i of o)s.includes(i)||(i.failure=new K("the addresses belong to different clusters",{
+status:412,code:"other_cluster"}));s.length>=this.needed&&(this.id??=s[0].status?.cluster)}async#a(t,n,r,o){try{if(t.failure||!t.status)throw new K(t.failure?.message??
+"it does not answer in time",{...t.failure,unsent:!0});let s=await r(t);return n.delete(t),{value:s}}catch(s){if(!(s instanceof K||s instanceof it))throw s;return(o.
+left>0||!n.has(t))&&n.set(t,s),o.left>0&&s instanceof K&&!s.unsent&&(s.status===0||s.status>=500)&&t.link.leave?.(),null}}leave(t){this.all[this.#t]===t&&(this.#t=
+(this.#t+1)%this.all.length)}#i(t){let n=t.map(o=>o.status?.height??0).sort((o,s)=>s-o)[this.liars]??0,r=({status:o})=>+(!o?.ready||o.height+us<n);return[...this.
+all.slice(this.#t),...this.all.slice(0,this.#t)].sort((o,s)=>r(o)-r(s))}get#f(){let[{link:t,status:n,failure:r}]=this.all;return!this.several&&!t.hasChoice?.()&&
+!r&&n!==void 0&&n.cluster===this.id}async tour(t,n,{verdict:r=s=>this.#l(t,s),surveyed:o=!1}={}){let s=new Map;for(let i=0;t.left>0;i++){let c=o||i>0||!this.#f?
+await this.survey(t):this.all,a=dt();for(let l of this.#i(c)){if(Ur(s.get(l))>dt()||t.left===0&&!l.failure)continue;let u=await this.#a(l,s,()=>n(l,c),t);if(u)return this.#t=
+this.all.indexOf(l),u.value;this.leave(l)}let f=Math.min(...this.all.map(l=>Ur(s.get(l))));if(f>=t.deadline||[...s.values()].filter(ls).length>=this.most)break;
+await t.wait(Math.max(f,a+Pc(i))-dt())}throw r(s)}#l(t,n,r=""){if(t.signal?.aborted)return t.signal.reason;let o=fs(n.values());return o.length>=Math.min(this.needed,
+this.all.length)?new Dt($n(n),o[0]):[...n.values()].find(s=>s instanceof it)??new je(n.size>0||!r?(r&&r+": ")+$n(n):r)}async#u(t,n,{size:r,entry:o}){let{rules:s=0,
+maxValue:i=0}=t.status??{};if(t.follower)throw new K("it is a read-only follower",{status:403,code:"read_only"});if(o&&s<Hc)throw new K(`this cluster has no top\
+ics, which need protocol version ${Hc}`,{status:501,code:"no_topics"});if(i>0&&r>i)throw new K(`the write is too large: ${r} bytes, and the limit is ${i}`,{status:413,
+code:"too_large"});!this.#e.Authorization||this.#s||await this.request(t,n,"/v1/values",qc,{body:new Uint8Array,headers:{"Content-Type":"application/octet-strea\
+m"}}).catch(c=>{if(!c.status||c.status===401||c.status===403)throw c;this.#s||=c.status===422})}write(t,n,r,o){let s=!1,i=!1;return this.tour(t,async(c,a)=>(this.
+several&&await this.#u(c,t,r),o(c,a).catch(f=>{throw f.unsent||([s,i]=[!0,i||!f.refusal]),f.status===403&&(this.#s=!1),f})),{surveyed:!0,verdict:c=>{let a=[...c.
+values()].filter(h=>h instanceof K).filter(h=>h.status>0),f=a.filter(h=>!["read_only","other_cluster"].includes(h.code)),l=fs(f)[0]??fs(a)[0];if(!s)return t.signal?.
+aborted?t.signal.reason:new Dt($n(c),l??{status:0,code:"unreachable"});let u=r.entry&&a.filter(h=>h.code==="bad_entry").length>=this.needed;return l&&(this.several?
+u:!i&&l.status!==410)?new Dt($n(c),l):new pe(n(),$n(c),l??a[0])}})}async canvass(t,n,r){this.#f||await this.survey(t);let o=new Map,s=new Map,i=t.within(1/0),c=()=>this.
+all.filter(l=>s.has(l)||!ls(o.get(l))).length>=this.needed,a;if(await Promise.all(this.all.map(async l=>{for(let u=0;i.left>0&&c()&&Ur(o.get(l))<i.deadline;u++){
+if(u>0&&await i.wait(Math.max(Ur(o.get(l))-dt(),Pc(u))),u>0&&await this.survey(i),i.left===0||s.has(l)&&s.size<this.needed)continue;let d=t.within(1/0),h=this.#a(
+l,o,()=>n(l,d),d);if(!await i.wait(1/0,h)&&a!==void 0&&!l.straggling)return this.#d(l,d,h);d.stop();let p=await h;p&&s.set(l,p.value),p&&s.size>=this.needed&&(a??=
+r([...s.values()],this.needed)),(a!==void 0||!c())&&i.stop()}})).finally(i.stop),a!==void 0)return a;let f=this.needed>this.all.length?`the client knows only ${this.
+all.length}`:`${s.size} have answered`;throw this.#l(t,o,`${this.needed} nodes must agree, and ${f}`)}#d(t,n,r){t.straggling=!0,n.wait(Hl,r).catch(()=>{}).then(
+()=>{n.stop(),t.straggling=!1})}confirm(t,n,r=JSON.stringify){return this.canvass(t,n,(o,s)=>Ne(o,r).find(i=>i.length>=s)).then(o=>o[0])}freshHeight(t){let n=new Map;
+return this.canvass(t,async(r,o)=>{let{height:s}=(await this.status(r,o,!0)).status;return n.has(r)||n.set(r,s),s},(r,o)=>{let s=[...n.values()].sort((i,c)=>i-c)[o-
+1];return r.filter(i=>i>=s).length>=o?s:void 0})}async confirmedID(t){return await this.survey(t),this.id??=await this.confirm(t,async(n,r)=>(await this.status(
+n,r)).status.cluster)}async confirmedKey(t){let n=this.#r;if(this.key||n&&dt()-n.came<2*Ie)return this.key??n?.key;let r=async(s,i)=>Ot(await this.request(s,i,"\
+/v1/eras",Mc),c=>Z(c.hex("key",96))),o=await(n?this.confirm(t.within(this.patience(t)),r).catch(()=>n.key):this.confirm(t,r));return this.#r={key:o,came:dt()},o}};var $c=0xfff000000000,Gl=2**36-1,hn=e=>crypto.getRandomValues(new Uint8Array(e));function Zc(e,t){return e[6]=t<<4|e[6]&15,e[8]=128|e[8]&63,Z(e.subarray(0,16))}
 function ds(e){let t=typeof e=="string"?e.replace(/^"(.*)"$/,"$1"):"";if(!/^[ -~]{1,128}$/.test(t))throw new TypeError("an id has 1 to 128 printable ASCII chara\
-cters");return/^([0-9a-f]{32}|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12})$/i.test(t)?t.replaceAll("-","").toLowerCase():Zc(z("abad/key/v1",t),8)}function hs(e,t){
+cters");return/^([0-9a-f]{32}|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12})$/i.test(t)?t.replaceAll("-","").toLowerCase():Zc(F("abad/key/v1",t),8)}function hs(e,t){
 let n=f=>f.sort((l,u)=>u-l),r=e.length>2*t,o=n(e.flatMap(({status:f})=>f&&f.rules>=2&&!f.idTime?[f.height+f.behind]:[])),s=n(e.map(({status:f,came:l})=>f?.idTime?
-f.idTime+dt()-l:Date.now())),c=o.length>t&&(r||o[0]<=o[t]+us)?$c+Math.min(o[t],Zl):Math.min(r?s[s.length>>1]:Date.now(),$c-1),a=hn(16);return a.set(Qt(Math.floor(
-c)).subarray(2)),Zc(a,7)}var ps=16<<20,Gl=12<<20,zl=45e3,Fl=16384,kt=({block:e,index:t})=>`${e}.${t}`;function Cr(e){let[,t,n=0]=/^(\d{1,15})(?:\.(\d{1,15}))?$/.exec(typeof e=="object"?
+f.idTime+dt()-l:Date.now())),c=o.length>t&&(r||o[0]<=o[t]+us)?$c+Math.min(o[t],Gl):Math.min(r?s[s.length>>1]:Date.now(),$c-1),a=hn(16);return a.set(Qt(Math.floor(
+c)).subarray(2)),Zc(a,7)}var ps=16<<20,Fl=12<<20,zl=45e3,Vl=16384,kt=({block:e,index:t})=>`${e}.${t}`;function Cr(e){let[,t,n=0]=/^(\d{1,15})(?:\.(\d{1,15}))?$/.exec(typeof e=="object"?
 kt(e):String(e))??[];if(!t)throw new TypeError('a position is like "12.3", 12 or {block: 12, index: 3}');return{block:Number(t),index:Number(n)}}var Lr=(e,t)=>e.
 block-t.block||e.index-t.index,Gc=({block:e,index:t})=>({block:e,index:t+1}),Dr=e=>({block:e.integer("block"),index:e.integer("index"),id:Z(e.hex("id",16)),value:e.
-base64("value"),type:e.string("type"),sealed:e.string("sealed"),text:e.any("text")===null?W:e.base64("text")});function zc(e,t){if(Lr(t,e)!==0&&(t.block<=e.block||
-t.index!==0))throw _t(`it has ${kt(t)} in place of ${kt(e)}`);return Gc(t)}async function Fc(e,t,n,r,o){return Ot(await e.request(t,n,`/v1/log?from=${kt(r)}&rec\
+base64("value"),type:e.string("type"),sealed:e.string("sealed"),text:e.any("text")===null?W:e.base64("text")});function Fc(e,t){if(Lr(t,e)!==0&&(t.block<=e.block||
+t.index!==0))throw _t(`it has ${kt(t)} in place of ${kt(e)}`);return Gc(t)}async function zc(e,t,n,r,o){return Ot(await e.request(t,n,`/v1/log?from=${kt(r)}&rec\
 ords=true${o?"&fresh=true":""}`,ps),s=>{if(!/^\d{1,15}\.\d{1,15}$/.test(s.string("next")))throw _t("next is no position");let i=s.array("values").map(f=>Dr(new nt(
-f))),c=Cr(s.string("next")),a=c.block>s.integer("height");if(Lr(c,i.reduce(zc,r))<0||Lr(c,r)===0&&!a)throw _t(`the page continues at ${kt(c)}`);return{entries:i,
-next:c,end:a}})}function Vl(e,t,n,r){let o=n.block>r?n:{block:r+1,index:0};return e.canvass(t,async(s,i)=>{let c=await Fc(e,s,i,n,!0),a=c.entries.filter(u=>u.block<=
-r),f=c.next.block>r?o:c.next,l=a.map(u=>JSON.stringify([u.block,u.index,u.id,u.type,u.sealed,Z(z(u.value)),u.text.length>0&&Z(z(u.text))]));return{entries:a,next:f,
+f))),c=Cr(s.string("next")),a=c.block>s.integer("height");if(Lr(c,i.reduce(Fc,r))<0||Lr(c,r)===0&&!a)throw _t(`the page continues at ${kt(c)}`);return{entries:i,
+next:c,end:a}})}function Kl(e,t,n,r){let o=n.block>r?n:{block:r+1,index:0};return e.canvass(t,async(s,i)=>{let c=await zc(e,s,i,n,!0),a=c.entries.filter(u=>u.block<=
+r),f=c.next.block>r?o:c.next,l=a.map(u=>JSON.stringify([u.block,u.index,u.id,u.type,u.sealed,Z(F(u.value)),u.text.length>0&&Z(F(u.text))]));return{entries:a,next:f,
 names:[...l,kt(f)]}},(s,i)=>{for(let c=0,a=s;;c++){let f=Ne(a,d=>d.names[c])[0],{entries:l,next:u}=f[0];if(f.length<i)return c===0?void 0:{entries:l.slice(0,c),
 next:Gc(l[c-1]),end:!1};if(c===l.length)return{entries:l,next:u,end:u.block>r};a=f}})}async function*Vc(e,{from:t=1,follow:n=!1,fresh:r=!1,signal:o}){let s=Cr(t),
 i;s.block===0&&(s={block:1,index:0});let c=r&&e.several?await e.freshHeight(e.call({signal:o})):null;for(let a=n&&!r;!a;){let f=e.call({signal:o}),l=await(c===null?
-e.tour(f,u=>Fc(e,u,f,s,r)):Vl(e,f,s,c));yield*l.entries.filter(u=>!u.type),[s,a,i]=[l.next,l.end,l.entries.at(-1)??i]}n&&(yield*Kl(e,e.call({signal:o,follow:n}),
-s,i))}async function*Kl(e,t,n,r){let o=e.several?Ie:zl,s=!1;async function*i(c,a){let f=new dn(t,o);try{await f.open(c.link,`/v1/log/stream?from=${kt(a??n)}&rec\
-ords=true`,{headers:e.headers()});for await(let{name:l,data:u}of f.events(Gl)){if(l==="gap")throw f.failure(410,u);let d=Ot(u,Dr);if(a){if(Lr(d,a)!==0||d.id!==a.
-id)throw new K(`its log is not the one that was read up to ${kt(a)}`,{status:412,code:"other_log"});a=void 0;continue}[n,r]=[zc(n,d),{...d}],f.renew(),yield d}throw new K(
+e.tour(f,u=>zc(e,u,f,s,r)):Kl(e,f,s,c));yield*l.entries.filter(u=>!u.type),[s,a,i]=[l.next,l.end,l.entries.at(-1)??i]}n&&(yield*jl(e,e.call({signal:o,follow:n}),
+s,i))}async function*jl(e,t,n,r){let o=e.several?Ie:zl,s=!1;async function*i(c,a){let f=new dn(t,o);try{await f.open(c.link,`/v1/log/stream?from=${kt(a??n)}&rec\
+ords=true`,{headers:e.headers()});for await(let{name:l,data:u}of f.events(Fl)){if(l==="gap")throw f.failure(410,u);let d=Ot(u,Dr);if(a){if(Lr(d,a)!==0||d.id!==a.
+id)throw new K(`its log is not the one that was read up to ${kt(a)}`,{status:412,code:"other_log"});a=void 0;continue}[n,r]=[Fc(n,d),{...d}],f.renew(),yield d}throw new K(
 "the stream has ended")}catch(l){if(s=!a&&l instanceof K&&l.code==="silent",a&&ke(l,410))return yield*i(c);throw Hn(l)&&r?new K("it is behind"):l}finally{f.close()}}
-for(;;){let{node:c,entries:a,first:f}=await e.tour(t,async l=>{let u=i(l,s&&r&&r.value.length>Fl?void 0:r);return{node:l,entries:u,first:(await u.next()).value}});
-try{for(let l=f;;l=(await a.next()).value)l.type||(yield l)}catch(l){if(!(l instanceof K))throw l;e.leave(c)}finally{await a.return(void 0)}}}var jl=24<<20,Yl=4096;function ms(e,t){if(t!==void 0&&!(Number.isSafeInteger(t)&&Number(t)>=0))throw new TypeError(`${e} is not an integer from 0 on`)}var Xl=e=>({
+for(;;){let{node:c,entries:a,first:f}=await e.tour(t,async l=>{let u=i(l,s&&r&&r.value.length>Vl?void 0:r);return{node:l,entries:u,first:(await u.next()).value}});
+try{for(let l=f;;l=(await a.next()).value)l.type||(yield l)}catch(l){if(!(l instanceof K))throw l;e.leave(c)}finally{await a.return(void 0)}}}var Yl=24<<20,Xl=4096;function ms(e,t){if(t!==void 0&&!(Number.isSafeInteger(t)&&Number(t)>=0))throw new TypeError(`${e} is not an integer from 0 on`)}var Wl=e=>({
 topic:e.string("topic"),digest:Z(e.hex("digest",32)),outcome:e.string("outcome"),number:e.integer("number"),count:e.integer("count"),block:e.integer("block"),index:e.
 integer("index"),time:new Date(e.integer("time"))});function Kc(e){throw e instanceof je?new Dt(e.message,{status:0,code:"unreachable"}):e}var qr=class{#t;constructor(t,n){
 if(typeof n!="string"||!hr(n))throw new TypeError('the name of a topic has up to 255 of a-z 0-9 / . - _ @ : +, and no part is empty, "." or ".."');this.#t=t,this.
 name=n}async append(t,n,{ifCount:r,...o}={}){return ms("ifCount",r),this.#e(Ir(t),n,r===void 0?"":`if-count ${r}
-`,"appended",o)}async setWriters(t,n,{owner:r=n.publicKey,ifVersion:o,...s}={}){ms("ifVersion",o);let i=t==="anybody",c={owner:zt(r).text,anybody:i,writers:i?[]:
-[...new Set(t.map(a=>zt(a).text))]};if(!pr(c))throw new TypeError("a policy has an owner and up to 100 writers");return o??=(await this.policy({fresh:!0,signal:s.
-signal}).catch(Kc))?.version??0,this.#e(M(Fe(c)),n,`if-version ${o}
+`,"appended",o)}async setWriters(t,n,{owner:r=n.publicKey,ifVersion:o,...s}={}){ms("ifVersion",o);let i=t==="anybody",c={owner:Ft(r).text,anybody:i,writers:i?[]:
+[...new Set(t.map(a=>Ft(a).text))]};if(!pr(c))throw new TypeError("a policy has an owner and up to 100 writers");return o??=(await this.policy({fresh:!0,signal:s.
+signal}).catch(Kc))?.version??0,this.#e(M(ze(c)),n,`if-version ${o}
 `,"changed",s)}async#e(t,n,r,o,{id:s=Z(hn(16)),signal:i}){if(!/^[\w-]{1,64}$/.test(s))throw new TypeError("the id of an entry has 1 to 64 of a-z A-Z 0-9 - _");let c=this.#t,
-a=c.call({signal:i}),f=zt(n?.publicKey).bytes,l=M(`abad-entry/v1
+a=c.call({signal:i}),f=Ft(n?.publicKey).bytes,l=M(`abad-entry/v1
 cluster ${await c.confirmedID(a).catch(Kc)}
 topic ${this.name}
 nonce ${s}
 ${r}
-`,t),u=M(Uint8Array.of(255),"abad-entry",f,await n.sign(Do(l)),l),d=Ee(u),h=Z(z(f,l)),p=async(b,w,g)=>{let E=c.patience(w),S=M(JSON.stringify({entries:[d],after:g})),
-O=await c.request(b,w,`/v1/topics?timeout=${E}ms`,Yl,{body:S,wait:E,headers:{"Content-Type":"application/json"}}),_=Ot(O,U=>Xl(new nt(U.array("receipts")[0])));
+`,t),u=M(Uint8Array.of(255),"abad-entry",f,await n.sign(Do(l)),l),d=Ee(u),h=Z(F(f,l)),p=async(b,w,g)=>{let E=c.patience(w),S=M(JSON.stringify({entries:[d],after:g})),
+O=await c.request(b,w,`/v1/topics?timeout=${E}ms`,Xl,{body:S,wait:E,headers:{"Content-Type":"application/json"}}),_=Ot(O,U=>Wl(new nt(U.array("receipts")[0])));
 if(_.outcome==="pending")throw new K("it is not in a block yet");if(_.topic!==this.name||_.digest!==h||![o,"not_allowed","condition_failed"].includes(_.outcome))
 throw _t("the receipt is not one for this entry");return _},m=await c.write(a,()=>s,{size:u.length,entry:!0},async b=>{let w=await p(b,a);return!c.several||!r&&
 w.outcome===o?w:c.confirm(a.within(2*c.patience(a)),(g,E)=>p(g,E,w.block)).catch(g=>{throw c.needed>c.all.length?new pe(s,g.message):new K(`its receipt is not c\
@@ -951,35 +953,36 @@ for await(let{page:n}of this.#n({last:1},t))return n.entries[0]??null;return nul
 policy:r}=n.entries[0]??{};if(r)return{...r,version:n.count}}return null}async prove({fresh:t,signal:n}={}){let r=await this.#t.confirmedKey(this.#t.call({signal:n})),
 o=[],s=0;for(let i of[!1,!0])for await(let{page:c,document:a}of this.#n({changes:i},{fresh:t&&!i,signal:n,key:r,least:s}))o.push(a),s=c.height;return Mo(r,o),o}async*#n(t,{
 follow:n,fresh:r,signal:o,key:s,least:i=0}){for(let l of["from","last","offset"])ms(l,t[l]);let c=this.#t,a=c.call({signal:o});s??=c.key||c.several?await c.confirmedKey(
-a):void 0;let f=new Ve(s??null,{...t,topic:this.name});r&&(i=await c.freshHeight(a));for(let l=!1;n||!l;){let u=c.call({signal:o,follow:n}),d=await this.#r(u,f,
-{proof:!!s,height:i,wait:l?Ie:0});yield d,l&&d.page.entries.length===0&&(c.leave(d.node),await u.wait(50)),l=d.page.end}}#r(t,n,{proof:r,height:o,wait:s}){let i=this.#t,
-{topic:c,since:a,...f}=n.query,l=Object.entries({...f,since:a&&new Date(a).toISOString(),proof:r,height:o,wait:s&&s+"ms"}).filter(([,p])=>p),u=`/v1/topics/${c}?${new URLSearchParams(
-l.map(([p,m])=>[p,String(m)]))}`,d=new Map,h=0;return i.tour(t,async p=>{let m=await i.request(p,t,u,jl,{wait:s}),y=kn(m);if(A(!i.id||y.cluster===i.id,"block","\
-the page is of another cluster"),y.height<o||y.count<n.count)throw new K("it is behind");let b=y.entries.findIndex(g=>g.pruned),w=d.get(p)??0;if(b>=0&&i.several&&
-!y.changes&&(w===0||w===1&&b<h))throw d.set(p,w+1),h=Math.max(h,b),new K("it has pruned the values of some entries");return{node:p,document:m,page:n.check(m)}})}};var jc=40<<20,Yc=4096,bs=e=>({block:e.integer("block"),index:e.integer("index"),id:Z(e.hex("id",16))});function Wl(e){try{return Z(Ln(e).id)}catch(t){if(!(t instanceof
+a):void 0;let f=new Ve(s??null,{...t,topic:this.name});r&&c.several&&(i=await c.freshHeight(a)),r&&=!c.several;for(let l=!1;n||!l;){let u=c.call({signal:o,follow:n}),
+d=await this.#r(u,f,{proof:!!s,height:i,fresh:r,wait:l?Ie:0});r&&([r,i]=[!1,d.page.height]),yield d,l&&d.page.entries.length===0&&(c.leave(d.node),await u.wait(
+50)),l=d.page.end}}#r(t,n,{proof:r,height:o,fresh:s,wait:i}){let c=this.#t,{topic:a,since:f,...l}=n.query,u=Object.entries({...l,since:f&&new Date(f).toISOString(),
+proof:r,height:o,fresh:s,wait:i&&i+"ms"}).filter(([,m])=>m),d=`/v1/topics/${a}?${new URLSearchParams(u.map(([m,y])=>[m,String(y)]))}`,h=new Map,p=0;return c.tour(
+t,async m=>{let y=await c.request(m,t,d,Yl,{wait:i}),b=kn(y);if(A(!c.id||b.cluster===c.id,"block","the page is of another cluster"),b.height<o||b.count<n.count)
+throw new K("it is behind");let w=b.entries.findIndex(E=>E.pruned),g=h.get(m)??0;if(w>=0&&c.several&&!b.changes&&(g===0||g===1&&w<p))throw h.set(m,g+1),p=Math.max(
+p,w),new K("it has pruned the values of some entries");return{node:m,document:y,page:n.check(y)}})}};var jc=40<<20,Yc=4096,bs=e=>({block:e.integer("block"),index:e.integer("index"),id:Z(e.hex("id",16))});function Ql(e){try{return Z(Ln(e).id)}catch(t){if(!(t instanceof
 Ct))throw t;return}}var gs=class{#t;constructor({cluster:t,urls:n,key:r,token:o,timeout:s=6e4},i=Dc){let c=t===void 0?void 0:Lc(t),a=n?.map(is).map(f=>c?.addresses.
 find(l=>l.url===f)??{url:f})??c?.addresses;if(!a?.length)throw new TypeError("a client needs urls, or a cluster.toml whose nodes have an api");if(!/^[!-~]*$/.test(
 o=o?.trim()??""))throw new TypeError("the token has spaces, or characters that are not printable ASCII");if(o&&a.some(({url:f})=>Rc(f)))throw new TypeError("a t\
 oken requires https: over http, anyone on the network path could read it");if(!(s>0))throw new TypeError("timeout is a positive number of milliseconds");r??=c?.
 key,this.key=r===void 0?void 0:st(r).hex,this.#t=new Rr(a,i,{...c,key:this.key,token:o,timeout:s})}status(t={}){let n=this.#t,r=n.call(t);return n.tour(r,async o=>(await n.
-status(o,r)).document)}newId(t={}){return this.#t.tour(this.#t.call(t),async(n,r)=>hs(r,this.#t.liars))}async submit(t,{id:n,signal:r}={}){let o=this.#t,s=o.call(
-{signal:r}),i=Ir(t),c=new Set,a=n===void 0?Wl(i)??"":ds(n),f=async(l,u)=>{let d=o.patience(s),h={"Content-Type":"application/octet-stream","Idempotency-Key":a,...u},
-p=Ot(await o.request(l,s,`/v1/values?timeout=${d}ms`,Yc,{body:i,headers:h,wait:d}),bs);if(p.id!==a||p.block===0)throw _t("the receipt is not one for this value");
-return p};return o.write(s,()=>a,{size:i.length},async(l,u)=>{a||=hs(u,o.liars);try{return await f(l)}catch(d){if(ke(d,409)&&n===void 0)return f(l,{"Abad-Own-Id":"\
-true"}).catch(h=>{throw h.unsent&&o.several&&(h.unsent=!1),h});if(ke(d,409)&&o.several&&(await Promise.all(o.all.map(p=>p===l?"other":this.#e(p,s,a,i)))).filter(
-p=>p==="other").length>o.liars)throw new pe(a,d.message,d);if(ke(d,410)){let h=await this.#e(l,s,a,i);if(typeof h=="object")return h;if(h==="absent"&&c.add(l).size>=
-o.needed)throw new Dt("the id has expired, and the log does not have the value: use a new id",d)}throw d}})}async#e(t,n,r,o){let s;try{s=Ot(await this.#n(t,n,`/\
-v1/values/${r}`,Yc),bs);let i=Ot(await this.#t.request(t,n,`/v1/log/${kt(s)}`,ps),Dr);return i.id!==r?"unsure":G(i.value,o)?{...s,id:r}:"other"}catch(i){return!s&&
-Hn(i)?"absent":"unsure"}}#n(t,n,r,o){return this.#t.request(t,n,r+"?fresh=true",o).catch(s=>{if(!ke(s,400))throw s;return this.#t.request(t,n,r,o)})}async get(t,n={}){
-return(await this.#r(t,this.key,this.#t.call(n),n.fresh))?.entry??null}async prove(t,n={}){let r=this.#t.call(n);return(await this.#r(t,await this.#t.confirmedKey(
-r),r,n.fresh))?.document??null}#r(t,n,r,o){let s=this.#t,i=typeof t=="object"&&t!==null&&kt(Cr(t)),c=i?"":ds(t),a=i?`/v1/log/${i}/proof`:`/v1/values/${c}/proof`,
-f=d=>d.then(h=>{let p=n?es(n,h):Ot(h,m=>({...bs(m),value:m.base64("value")}));return A(i?kt(p)===i:p.id===c,"value","the proof is of another value"),A(!i||!("in\
-dexProved"in p)||p.indexProved,"index","only the block is proved, and not the index"),{document:h,entry:p}},h=>Hn(h)?null:Promise.reject(h)),l=(d,h)=>f(s.request(
-d,h,a+(o?"?fresh=true":""),jc));if(o&&!n)return s.confirm(r,l,d=>d?kt(d.entry)+Z(z(d.entry.id,d.entry.value)):"");let u=new Set;return s.tour(r,async d=>{let h=await l(
-d,r)??(o||!s.several?null:await f(this.#n(d,r,a,jc)));if(h||u.add(d).size>=s.needed)return h;throw new K(`it does not have the value, which ${s.needed} nodes mu\
-st confirm`,{passing:!1})})}log(t={}){return Vc(this.#t,t)}topic(t){return new qr(this.#t,t)}};var Mr="ssh-ed25519",ws="openssh-key-v1\0",ys=32,Xc="-----BEGIN OPENSSH PRIVATE KEY-----",Wc="-----END OPENSSH PRIVATE KEY-----",Ql=65536,Hr=M(ws,Rt("none","non\
+status(o,r)).document)}newId(t={}){return this.#t.tour(this.#t.call(t),async(n,r)=>hs(r,this.#t.liars),{surveyed:!0})}async submit(t,{id:n,signal:r}={}){let o=this.#t,
+s=o.call({signal:r}),i=Ir(t),c=new Set,a=n===void 0?Ql(i)??"":ds(n),f=async(l,u)=>{let d=o.patience(s),h={"Content-Type":"application/octet-stream","Idempotency\
+-Key":a,...u},p=Ot(await o.request(l,s,`/v1/values?timeout=${d}ms`,Yc,{body:i,headers:h,wait:d}),bs);if(p.id!==a||p.block===0)throw _t("the receipt is not one f\
+or this value");return p};return o.write(s,()=>a,{size:i.length},async(l,u)=>{a||=hs(u,o.liars);try{return await f(l)}catch(d){if(ke(d,409)&&n===void 0)return f(
+l,{"Abad-Own-Id":"true"}).catch(h=>{throw h.unsent&&o.several&&(h.unsent=!1),h});if(ke(d,409)&&o.several&&(await Promise.all(o.all.map(p=>p===l?"other":this.#e(
+p,s,a,i)))).filter(p=>p==="other").length>o.liars)throw new pe(a,d.message,d);if(ke(d,410)){let h=await this.#e(l,s,a,i);if(typeof h=="object")return h;if(h==="\
+absent"&&c.add(l).size>=o.needed)throw new Dt("the id has expired, and the log does not have the value: use a new id",d)}throw d}})}async#e(t,n,r,o){let s;try{s=
+Ot(await this.#n(t,n,`/v1/values/${r}`,Yc),bs);let i=Ot(await this.#t.request(t,n,`/v1/log/${kt(s)}`,ps),Dr);return i.id!==r?"unsure":G(i.value,o)?{...s,id:r}:"\
+other"}catch(i){return!s&&Hn(i)?"absent":"unsure"}}#n(t,n,r,o){return this.#t.request(t,n,r+"?fresh=true",o).catch(s=>{if(!ke(s,400))throw s;return this.#t.request(
+t,n,r,o)})}async get(t,n={}){return(await this.#r(t,this.key,this.#t.call(n),n.fresh))?.entry??null}async prove(t,n={}){let r=this.#t.call(n);return(await this.#r(
+t,await this.#t.confirmedKey(r),r,n.fresh))?.document??null}#r(t,n,r,o){let s=this.#t,i=typeof t=="object"&&t!==null&&kt(Cr(t)),c=i?"":ds(t),a=i?`/v1/log/${i}/p\
+roof`:`/v1/values/${c}/proof`,f=d=>d.then(h=>{let p=n?es(n,h):Ot(h,m=>({...bs(m),value:m.base64("value")}));return A(i?kt(p)===i:p.id===c,"value","the proof is \
+of another value"),A(!i||!("indexProved"in p)||p.indexProved,"index","only the block is proved, and not the index"),{document:h,entry:p}},h=>Hn(h)?null:Promise.
+reject(h)),l=(d,h)=>f(s.request(d,h,a+(o?"?fresh=true":""),jc));if(o&&!n)return s.confirm(r,l,d=>d?kt(d.entry)+Z(F(d.entry.id,d.entry.value)):"");let u=new Set;
+return s.tour(r,async d=>{let h=await l(d,r)??(o||!s.several?null:await f(this.#n(d,r,a,jc)));if(h||u.add(d).size>=s.needed)return h;throw new K(`it does not ha\
+ve the value, which ${s.needed} nodes must confirm`,{passing:!1})})}log(t={}){return Vc(this.#t,t)}topic(t){return new qr(this.#t,t)}};var Mr="ssh-ed25519",ws="openssh-key-v1\0",ys=32,Xc="-----BEGIN OPENSSH PRIVATE KEY-----",Wc="-----END OPENSSH PRIVATE KEY-----",Jl=65536,Hr=M(ws,Rt("none","non\
 e",W),Uint8Array.of(0,0,0,1)),xs=class e{#t;#e;constructor(t){this.#t=Uint8Array.from(t),this.#e=ut.getPublicKey(this.#t),this.publicKey=Lo(this.#e)}static generate(){
-return new e(hn(ys))}static parse(t){let n=t.length<=Ql?cs(t):"",r=He(n.split(Xc)[1]?.split(Wc)[0].replace(/\s/g,"")??"")??W;if(!G(r.subarray(0,ws.length),M(ws)))
+return new e(hn(ys))}static parse(t){let n=t.length<=Jl?cs(t):"",r=He(n.split(Xc)[1]?.split(Wc)[0].replace(/\s/g,"")??"")??W;if(!G(r.subarray(0,ws.length),M(ws)))
 throw new TypeError("this is not the text of an OpenSSH private key");if(!G(r.subarray(0,Hr.length),Hr))throw new TypeError("this key has a passphrase: ssh-keyg\
 en -p removes it from a copy");let o=Hr.length,s=()=>{let l=o+4<=r.length?St(r).getUint32(o):0;return r.subarray(o+=4,o+=l)},i=s();o+=12;let[c,,a]=[s(),s(),s()],
 f=G(c,M(Mr))&&a.length===2*ys&&new e(a.subarray(0,ys));if(!f||!G(i,Rt(Mr,f.#e)))throw new TypeError("this key is damaged, or is not of the type ssh-ed25519");return f}export(){

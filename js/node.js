@@ -73,6 +73,7 @@ function connect({ url, key }, ca) {
   let agent = new Agent(settings);
 
   return {
+    hasChoice: () => known.length > 1 || left.length > 0,
     leave() {
       if (known.length < 2) return;
       left = [...left.filter((address) => address !== current && known.includes(address)), current];

@@ -81,7 +81,7 @@ export class Client {
    * @param {{signal?: AbortSignal}} [options]
    */
   newId(options = {}) {
-    return this.#nodes.tour(this.#nodes.call(options), async (_, heard) => newID(heard, this.#nodes.liars));
+    return this.#nodes.tour(this.#nodes.call(options), async (_, heard) => newID(heard, this.#nodes.liars), { surveyed: true });
   }
 
   /**

@@ -14,6 +14,7 @@ import { Failure, malformed } from "./errors.js";
  * @property {(path: string, request: Request) => Promise<Response>} send follows no redirect. Its error has `unsent` if nothing was
  *   written, and `untrusted` if the reason is a certificate
  * @property {() => void} [leave] prefers another IP address of the name from now on
+ * @property {() => boolean} [hasChoice] reports whether the name may have another IP address
  *
  * @typedef {(address: Address) => Link} Connect
  */

@@ -14,6 +14,8 @@ const reportAge = 1000;
 const freshGrace = 1000;
 /** Blocks by which nodes can differ that are not behind. */
 export const heightSlack = 32;
+/** Milliseconds for a request whose answer is no longer needed. */
+const straggle = 1000;
 const maxStatus = 1 << 20, maxEras = 8 << 20;
 /** The first protocol version with topics. */
 const topicRules = 3;
@@ -34,6 +36,7 @@ const decodeStatus = (m) => ({
  * @property {Failure} [failure] of the last request for it
  * @property {number} came when that request ended
  * @property {Promise<void>} [asking]
+ * @property {boolean} [straggling] a request is under way whose answer nobody needs
  *
  * @typedef {Map<Node, Failure | ProofError>} Failures
  * @typedef {{size: number, entry?: boolean}} Payload what a write would add to the log
@@ -175,7 +178,10 @@ export class Nodes {
    */
   async survey(call) {
     const began = now(), limit = began + this.patience(call), recent = (/** @type {Node} */ node) => node.came > began - reportAge;
-    for (const node of this.all) if (node.came < began - reportAge / 2) node.asking ??= this.#report(node);
+    for (const node of this.all.filter((node) => node.came < began - reportAge / 2)) {
+      // Nobody waits for an early one, so it lets the caller's request take the open connection.
+      node.asking ??= recent(node) ? new Promise((later) => setTimeout(later)).then(() => this.#report(node)) : this.#report(node);
+    }
     for (;;) {
       const heard = this.all.filter((node) => recent(node) && !node.failure), clusters = groups(heard, (node) => node.status?.cluster);
       const open = this.all.filter((node) => node.asking && !recent(node) && (heard.length === 0 || node.failure?.code !== "silent"));
@@ -243,18 +249,24 @@ export class Nodes {
     return [...this.all.slice(this.#at), ...this.all.slice(0, this.#at)].sort((a, b) => unfit(a) - unfit(b));
   }
 
+  /** A read needs no new status if there is no other address to choose, and the request names the cluster. */
+  get #settled() {
+    const [{ link, status, failure }] = this.all;
+    return !this.several && !link.hasChoice?.() && !failure && status !== undefined && status.cluster === this.id;
+  }
+
   /**
    * Takes a job to one node after the other until one does it, nearly all have failed for good, or the call ends.
    * @template T
    * @param {Call} call
    * @param {(node: Node, heard: Node[]) => Promise<T>} ask
-   * @param {(failures: Failures) => unknown} [verdict] the error
+   * @param {{verdict?: (failures: Failures) => unknown, surveyed?: boolean}} [options] the error, and whether the job needs recent statuses
    * @returns {Promise<T>}
    */
-  async tour(call, ask, verdict = (failures) => this.#verdict(call, failures)) {
+  async tour(call, ask, { verdict = (failures) => this.#verdict(call, failures), surveyed = false } = {}) {
     const /** @type {Failures} */ failures = new Map();
     for (let round = 0; call.left > 0; round++) {
-      const heard = await this.survey(call), began = now();
+      const heard = surveyed || round > 0 || !this.#settled ? await this.survey(call) : this.all, began = now();
       for (const node of this.#order(heard)) {
         if (retryAt(failures.get(node)) > now() || (call.left === 0 && !node.failure)) continue;
         const done = await this.#attempt(node, failures, () => ask(node, heard), call);
@@ -320,7 +332,7 @@ export class Nodes {
         if (error.status === 403) this.#maySubmit = false;
         throw error;
       });
-    }, (failures) => {
+    }, { surveyed: true, verdict: (failures) => {
       const answers = [...failures.values()].filter((f) => f instanceof Failure).filter((f) => f.status > 0);
       // A follower, or a node of another cluster, does not speak for the members.
       const members = answers.filter((f) => !["read_only", "other_cluster"].includes(f.code));
@@ -330,7 +342,7 @@ export class Nodes {
       // An expired id may be that of a pruned value.
       const certain = refusal && (this.several ? invalid : !held && refusal.status !== 410);
       return certain ? new Refused(reasons(failures), refusal) : new Unknown(id(), reasons(failures), refusal ?? answers[0]);
-    });
+    } });
   }
 
   /**
@@ -342,7 +354,7 @@ export class Nodes {
    * @returns {Promise<R>}
    */
   async canvass(call, ask, judge) {
-    await this.survey(call);
+    if (!this.#settled) await this.survey(call);
     const /** @type {Failures} */ failures = new Map(), /** @type {Map<Node, T>} */ answers = new Map(), shared = call.within(Infinity);
     const possible = () => this.all.filter((node) => answers.has(node) || !isFinal(failures.get(node))).length >= this.needed;
     let /** @type {R | undefined} */ result;
@@ -351,7 +363,10 @@ export class Nodes {
         if (round > 0) await shared.wait(Math.max(retryAt(failures.get(node)) - now(), backoff(round)));
         if (round > 0) await this.survey(shared);
         if (shared.left === 0 || (answers.has(node) && answers.size < this.needed)) continue;
-        const done = await this.#attempt(node, failures, () => ask(node, shared), shared);
+        const own = call.within(Infinity), attempt = this.#attempt(node, failures, () => ask(node, own), own);
+        if (!(await shared.wait(Infinity, attempt)) && result !== undefined && !node.straggling) return this.#letFinish(node, own, attempt);
+        own.stop();
+        const done = await attempt;
         if (done) answers.set(node, done.value);
         if (done && answers.size >= this.needed) result ??= judge([...answers.values()], this.needed);
         if (result !== undefined || !possible()) shared.stop();
@@ -360,6 +375,20 @@ export class Nodes {
     if (result !== undefined) return result;
     const have = this.needed > this.all.length ? `the client knows only ${this.all.length}` : `${answers.size} have answered`;
     throw this.#verdict(call, failures, `${this.needed} nodes must agree, and ${have}`);
+  }
+
+  /**
+   * Gives a request a moment in the background, since aborting it closes its connection. A node has only one of those, as it may hang.
+   * @param {Node} node
+   * @param {Call} call
+   * @param {Promise<unknown>} attempt
+   */
+  #letFinish(node, call, attempt) {
+    node.straggling = true;
+    call.wait(straggle, attempt).catch(() => {}).then(() => {
+      call.stop();
+      node.straggling = false;
+    });
   }
 
   /**

@@ -179,9 +179,11 @@ export class Topic {
     // Signatures are not enough: a node could show an entry that it has signed itself, or a claim that has lost.
     key ??= nodes.key || nodes.several ? await nodes.confirmedKey(first) : undefined;
     const checker = new TopicChecker(key ?? null, { ...query, topic: this.name });
-    if (fresh) least = await nodes.freshHeight(first);
+    if (fresh && nodes.several) least = await nodes.freshHeight(first);
+    fresh &&= !nodes.several; // a single node confirms its first page itself
     for (let end = false; follow || !end; ) {
-      const call = nodes.call({ signal, follow }), got = await this.#page(call, checker, { proof: Boolean(key), height: least, wait: end ? turn : 0 });
+      const call = nodes.call({ signal, follow }), got = await this.#page(call, checker, { proof: Boolean(key), height: least, fresh, wait: end ? turn : 0 });
+      if (fresh) [fresh, least] = [false, got.page.height];
       yield got;
       if (end && got.page.entries.length === 0) {
         nodes.leave(got.node); // so none can withhold an entry for longer than a turn
@@ -194,11 +196,11 @@ export class Topic {
   /**
    * @param {Call} call
    * @param {TopicChecker} checker
-   * @param {{proof: boolean, height: number, wait: number}} options
+   * @param {{proof: boolean, height: number, fresh?: boolean, wait: number}} options
    */
-  #page(call, checker, { proof, height, wait }) {
+  #page(call, checker, { proof, height, fresh, wait }) {
     const nodes = this.#nodes, { topic, since, ...query } = checker.query;
-    const parameters = Object.entries({ ...query, since: since && new Date(since).toISOString(), proof, height, wait: wait && wait + "ms" }).filter(([, value]) => value);
+    const parameters = Object.entries({ ...query, since: since && new Date(since).toISOString(), proof, height, fresh, wait: wait && wait + "ms" }).filter(([, value]) => value);
     const path = `/v1/topics/${topic}?${new URLSearchParams(parameters.map(([name, value]) => [name, String(value)]))}`;
     const /** @type {Map<Node, number>} */ visits = new Map();
     let longest = 0;

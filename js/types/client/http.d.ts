@@ -107,6 +107,10 @@ export type Link = {
      * prefers another IP address of the name from now on
      */
     leave?: (() => void) | undefined;
+    /**
+     * reports whether the name may have another IP address
+     */
+    hasChoice?: (() => boolean) | undefined;
 };
 export type Connect = (address: Address) => Link;
 import { Members } from "../members.js";

@@ -79,10 +79,13 @@ export class Nodes {
      * @template T
      * @param {Call} call
      * @param {(node: Node, heard: Node[]) => Promise<T>} ask
-     * @param {(failures: Failures) => unknown} [verdict] the error
+     * @param {{verdict?: (failures: Failures) => unknown, surveyed?: boolean}} [options] the error, and whether the job needs recent statuses
      * @returns {Promise<T>}
      */
-    tour<T>(call: Call, ask: (node: Node, heard: Node[]) => Promise<T>, verdict?: (failures: Failures) => unknown): Promise<T>;
+    tour<T>(call: Call, ask: (node: Node, heard: Node[]) => Promise<T>, { verdict, surveyed }?: {
+        verdict?: (failures: Failures) => unknown;
+        surveyed?: boolean;
+    }): Promise<T>;
     /**
      * Is a tour for a write. A faulty node that has seen it can log it, whatever all nodes answer. So with several it is refused only if none has seen
      * it, or the log rules it out.
@@ -150,6 +153,10 @@ export type Node = {
      */
     came: number;
     asking?: Promise<void> | undefined;
+    /**
+     * a request is under way whose answer nobody needs
+     */
+    straggling?: boolean | undefined;
 };
 export type Failures = Map<Node, Failure | ProofError>;
 /**
