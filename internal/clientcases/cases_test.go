@@ -38,6 +38,7 @@ var cases = map[string]func(*testing.T, *cluster, *driver){
 	"faulty topics":    faultyTopics,
 	"proofs":           proofs,
 	"false proofs":     falseProofs,
+	"round trips":      roundTrips,
 	"oversized":        oversized,
 	"cluster.toml":     clusterFile,
 	"registry in docs": registry,
