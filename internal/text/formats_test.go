@@ -155,15 +155,26 @@ func TestTable(t *testing.T) {
 		"sep=;\r\n;a;b\r\na;1,5;2,5\r\n": "[{2 [ a b]} {3 [a 1,5 2,5]}]",
 		"\ta\n\"a, b\"\t1\t\n":           "[{1 [ a]} {2 [a, b 1 ]}]",
 		",\"a;b\"\n\"a;b\",1\n":          "[{1 [ a;b]} {2 [a;b 1]}]",
+		"a;1,5\nb;2\nsee a, b\n":         "[{1 [a 1,5]} {2 [b 2]} {3 [see a, b]}]",
+		"a,1\nb,2\nnote; more\n":         "[{1 [a 1]} {2 [b 2]} {3 [note; more]}]",
+		"a\t1,5\n":                       "[{1 [a 1,5]}]",
+		"a,\t1\n":                        "[{1 [a 1]}]",
+		"sep=,\na;b,1\n":                 "[{2 [a;b 1]}]",
+		"\"sep=|\"\na|1,5\n":             "[{2 [a 1,5]}]",
 		"a,\"b\n":                        "error: parse error on line 1",
 	} {
 		expect(t, data, outcome(Table([]byte(data))), want)
+	}
+	for _, n := range []int{maxRows, maxRows + 1} {
+		if _, err := Table(bytes.Repeat([]byte("a\n"), n)); (err != nil) != (n > maxRows) {
+			t.Errorf("%d rows: %v", n, err)
+		}
 	}
 }
 
 // No input makes a reader panic, and what JSON takes is JSON.
 func FuzzFormats(f *testing.F) {
-	for _, seed := range []string{`{"a":["\ud83c\udfb2",{"b\\":1}]}`, "-----BEGIN A-----\neA==\n-----END A-----", "0x0a", "a;\"b\"\n"} {
+	for _, seed := range []string{`{"a":["\ud83c\udfb2",{"b\\":1}]}`, "-----BEGIN A-----\neA==\n-----END A-----", "0x0a", "a;\"b\"\n", "sep=|\na|1,5\n"} {
 		f.Add([]byte(seed))
 	}
 	f.Fuzz(func(t *testing.T, data []byte) {

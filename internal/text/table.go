@@ -91,23 +91,44 @@ type Row struct {
 	Cells []string
 }
 
-var quoted = regexp.MustCompile(`"[^"]*"`)
+// maxRows is far more than a table of all nodes has. It keeps a file of very short lines from taking fifty times its size.
+const maxRows = 4096
 
-// Table reads CSV (RFC 4180) with commas, semicolons or tabs: whichever its last row has. It leaves out empty
-// rows, lines that begin with #, Excel's line sep=, and blanks around cells. Rows can differ in length.
+var (
+	quoted   = regexp.MustCompile(`"[^"]*"`)
+	declared = regexp.MustCompile(`^\s*"?sep=([,;|\t])"?[,;\t]*\n`) // Excel's first line
+)
+
+// separator returns the separator that a table declares, or else the one that most of its lines have. Commas lose a tie,
+// because beside another separator they are decimal.
+func separator(data []byte) rune {
+	if match := declared.FindSubmatch(data); match != nil {
+		return rune(match[1][0])
+	}
+	lines := map[rune]int{}
+	for _, line := range Lines(data) {
+		bare := strings.ReplaceAll(quoted.ReplaceAllString(line, ""), ",\t", ",") // such a tab only aligns
+		for _, r := range separators {
+			if strings.ContainsRune(bare, r) {
+				lines[r]++
+			}
+		}
+	}
+	best := ','
+	for _, r := range "\t;" {
+		if lines[r] >= max(1, lines[best]) {
+			best = r
+		}
+	}
+	return best
+}
+
+// Table reads CSV (RFC 4180) with commas, semicolons or tabs. It leaves out empty rows, lines that begin with #,
+// Excel's line sep=, and blanks around cells. Rows can differ in length.
 func Table(data []byte) (rows []Row, err error) {
 	data = Clean(data)
 	in := csv.NewReader(bytes.NewReader(data))
-	var last string
-	for _, line := range Lines(data) {
-		last = line
-	}
-	switch bare := quoted.ReplaceAllString(last, ""); {
-	case strings.Contains(bare, ";"): // commas beside it are decimal
-		in.Comma = ';'
-	case strings.Contains(bare, "\t") && !strings.Contains(bare, ",\t"):
-		in.Comma = '\t'
-	}
+	in.Comma = separator(data)
 	in.Comment, in.FieldsPerRecord, in.TrimLeadingSpace = '#', -1, in.Comma != '\t'
 	for {
 		cells, err := in.Read()
@@ -119,7 +140,10 @@ func Table(data []byte) (rows []Row, err error) {
 		for i := range cells {
 			cells[i] = Trim(cells[i])
 		}
-		if all := strings.Join(cells, ""); all != "" && all != "sep=" {
+		if all := strings.Join(cells, ""); all != "" && strings.TrimRight(all, separators+"|") != "sep=" {
+			if len(rows) == maxRows {
+				return nil, fmt.Errorf("it has more than %d rows", maxRows)
+			}
 			line, _ := in.FieldPos(0)
 			rows = append(rows, Row{line, cells})
 		}
