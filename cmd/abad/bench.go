@@ -80,7 +80,7 @@ func benchCommand() *cli.Command {
 			&cli.DurationFlag{Name: "jitter", Usage: "how much the delay varies"},
 			&cli.StringFlag{Name: "loss", Usage: "packet loss rate, such as 0.1%"},
 			&cli.Float64Flag{Name: "bandwidth", Usage: "one-way bandwidth of each link in MB/s", DefaultText: "no limit"},
-			&cli.StringFlag{Name: "matrix", Usage: "CSV `FILE` of round-trip times in milliseconds, with names in its first row and column, or \"regions\" for ten regions of a public cloud"},
+			&cli.StringFlag{Name: "matrix", Usage: "CSV `FILE` of round-trip times in milliseconds, with names in its first row, its first column or both, or \"regions\" for ten regions of a public cloud"},
 			&cli.BoolFlag{Name: "json", Usage: "print the results as JSON, in the format of --out"},
 			&cli.StringFlag{Name: "out", TakesFile: true, Usage: "write the results to `FILE` as JSON"},
 			&cli.StringFlag{Name: "plots", TakesFile: true, Usage: "write plots to the directory `DIR`, as PNG"},

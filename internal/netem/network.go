@@ -12,7 +12,6 @@
 package netem
 
 import (
-	_ "embed"
 	"errors"
 	"fmt"
 	"io"
@@ -21,7 +20,6 @@ import (
 	"net/netip"
 	"os"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -211,112 +209,3 @@ func normalize(a netip.AddrPort) netip.AddrPort {
 }
 
 var errClosed = errors.New("netem: use of closed connection")
-
-// Matrix holds measured round-trip times between places.
-type Matrix struct {
-	Places []string
-	RTT    [][]float64 // milliseconds, from the row's place to the column's
-}
-
-//go:embed regions.csv
-var regions string
-
-// Regions returns ten regions of a public cloud on five continents, see regions.csv.
-func Regions() Matrix {
-	m, err := ReadMatrix(strings.NewReader(regions))
-	if err != nil {
-		panic(fmt.Sprintf("netem: internal error: regions.csv: %v", err))
-	}
-	return m
-}
-
-// ReadMatrix reads round-trip times in milliseconds from a [text.Table]. The first row has any cell and
-// the names of the places. Then there is a row for each place. An empty cell has the time of the way back, or 0 on the diagonal.
-func ReadMatrix(r io.Reader) (Matrix, error) {
-	var m Matrix
-	var rows []text.Row
-	data, err := readText(r)
-	if err == nil {
-		rows, err = text.Table(data)
-	}
-	if err != nil {
-		return m, fmt.Errorf("the matrix: %w", err)
-	}
-	if len(rows) < 2 || len(rows)-1 > maxNodes {
-		return m, fmt.Errorf("the matrix has %d rows: it takes one with the names of up to %d places, and one for each", len(rows), maxNodes)
-	}
-	if head := rows[0].Cells; head[len(head)-1] == "" { // some programs end each row with a separator
-		for i, row := range rows {
-			if len(row.Cells) == len(head) && row.Cells[len(head)-1] == "" {
-				rows[i].Cells = row.Cells[:len(head)-1]
-			}
-		}
-	}
-	if unnamed(rows[0].Cells) {
-		return m, fmt.Errorf("line %d of the matrix has times, and not names: begin with a line like place,a,b, and each row with its name", rows[0].Line)
-	}
-	m.Places = rows[0].Cells[1:]
-	if len(m.Places) == 0 || slices.Contains(m.Places, "") {
-		return m, fmt.Errorf("line %d of the matrix does not name a place in each column after the first; if it is a title, put # before it", rows[0].Line)
-	}
-	if len(rows)-1 != len(m.Places) {
-		return m, fmt.Errorf("the matrix has %d places in line %d, and %d rows below it; put # before titles and notes", len(m.Places), rows[0].Line, len(rows)-1)
-	}
-	for i, row := range rows[1:] {
-		switch {
-		case len(row.Cells) != len(rows[0].Cells):
-			return m, fmt.Errorf("line %d of the matrix has %d cells, and line %d has %d", row.Line, len(row.Cells), rows[0].Line, len(rows[0].Cells))
-		case !strings.EqualFold(text.Normal(row.Cells[0]), text.Normal(m.Places[i])):
-			return m, fmt.Errorf("line %d of the matrix is of %q, and %q is due", row.Line, row.Cells[0], m.Places[i])
-		}
-		times := make([]float64, len(m.Places))
-		for j, cell := range row.Cells[1:] {
-			if cell == "" {
-				continue
-			}
-			if times[j], err = strconv.ParseFloat(cell, 64); err != nil || !(times[j] >= 0 && times[j] <= maxDelay) {
-				return m, fmt.Errorf("line %d of the matrix, to %q: %q is not milliseconds like 12.5, with a decimal point and no unit", row.Line, m.Places[j], cell)
-			}
-		}
-		m.RTT = append(m.RTT, times)
-	}
-	for i, row := range rows[1:] {
-		for j, cell := range row.Cells[1:] {
-			if cell != "" || i == j {
-				continue
-			}
-			if rows[1+j].Cells[1+i] == "" {
-				return m, fmt.Errorf("line %d of the matrix has no time between %q and %q: write 0 if there is no delay", row.Line, m.Places[i], m.Places[j])
-			}
-			m.RTT[i][j] = m.RTT[j][i]
-		}
-	}
-	return m, nil
-}
-
-// unnamed reports whether the first row has only numbers. A symmetric table without names would pass for a smaller one with
-// names. But places may be counted from 0 or 1 after an empty cell, as programs write tables.
-func unnamed(cells []string) bool {
-	counted := cells[0] == "" && len(cells) > 2
-	for i, cell := range cells {
-		if _, err := strconv.ParseFloat(strings.ReplaceAll(strings.TrimRight(cell, " ms"), ",", "."), 64); err != nil && cell != "" {
-			return false
-		}
-		counted = counted && (i == 0 || cells[1] == "0" && cell == strconv.Itoa(i-1) || cells[1] == "1" && cell == strconv.Itoa(i))
-	}
-	return !counted
-}
-
-// Network puts node i into place i. If there are more nodes than places, it starts again with the
-// first place. A one-way delay is half the round-trip time.
-func (m Matrix) Network(nodes int) Network {
-	var n Network
-	for i := range nodes {
-		row := make([]float64, nodes)
-		for j := range row {
-			row[j] = m.RTT[i%len(m.Places)][j%len(m.Places)] / 2
-		}
-		n.Delay = append(n.Delay, row)
-	}
-	return n
-}

@@ -7,7 +7,6 @@ import (
 	"crypto/tls"
 	"crypto/x509"
 	"encoding/json"
-	"fmt"
 	"io"
 	"math/big"
 	"net"
@@ -87,53 +86,8 @@ func TestRegions(t *testing.T) {
 	if n.Delay[0][3] != 61.5 || n.Delay[9][7] != 164 || n.Delay[10][0] != 1 {
 		t.Fatalf("%v %v %v", n.Delay[0][3], n.Delay[9][7], n.Delay[10][0])
 	}
-	for _, saved := range []string{"\ufeffsep=;\r\n;a;b\r\n;;\r\na;0;1.5\r\nb ;2;\r\n", "to\ta\tb\n\"a\"\t0\t1.5\nb\t2\t0"} {
-		if m, err := ReadMatrix(strings.NewReader(saved)); err != nil || fmt.Sprint(m) != "{[a b] [[0 1.5] [2 0]]}" {
-			t.Errorf("%q: %v, %v", saved, m, err)
-		}
-	}
-	for saved, want := range map[string]string{";a\na;1,5\n": "decimal point", "Times,,\n,a,b\na,1,2\nb,1,2\n": "if it is a title"} {
-		if _, err := ReadMatrix(strings.NewReader(saved)); err == nil || !strings.Contains(err.Error(), want) {
-			t.Errorf("%q: %v", saved, err)
-		}
-	}
 	if _, err := Read(strings.NewReader(`{"jitter": 5}`)); err == nil {
 		t.Error("a misspelt member is ignored")
-	}
-	for _, bad := range []string{"", ",a\n", ",a,b\na,1,2\n", ",a\nb,1\n", ",a\na,x\n", ",a\na,-1\n", ",a\na,1,2\n"} {
-		if _, err := ReadMatrix(strings.NewReader(bad)); err == nil {
-			t.Errorf("%q was read", bad)
-		}
-	}
-}
-
-// No table gives other delays than its author meant.
-func TestMatrixIsNotMisread(t *testing.T) {
-	for saved, want := range map[string]string{
-		",a,b\na,,20\nb,,\n":         "[[0 20] [20 0]]", // half a table
-		",a,b\na,1,\nb,20,1\n":       "[[1 20] [20 1]]",
-		",a,b\na,0,0\nb,20,0\n":      "[[0 0] [20 0]]",
-		",A,B,\na,0,20,\nb,20,,\n":   "[[0 20] [20 0]]",
-		"0,20,\n20,0,\n":             "has times",
-		",0,1\n0,0,20\n1,20,0\n":     "[[0 20] [20 0]]",
-		",1,2\n1,0,20\n2,20,0\n":     "[[0 20] [20 0]]",
-		"rack,7,9\n7,0,20\n9,20,0\n": "[[0 20] [20 0]]",
-		",a,b\na,1,\nb,,1\n":         `no time between "a" and "b"`,
-		"0,20\n20,0\n":               "has times",
-		",20\n20,\n":                 "has times",
-		",1\n1,\n":                   "has times",
-		";20,5\n20,5;\n":             "has times",
-		",20 ms\n20 ms,\n":           "has times",
-		"0,20\n30,0\n":               "has times",
-		"0,1,2\n1,0,5\n2,5,0\n":      "has times",
-		",20,30\n20,,40\n30,40,\n":   "has times",
-		"a,0,20\nb,20,0\n":           "2 places in line 1, and 1 rows",
-		"a,b\n0,20\n20,0\n":          "1 places in line 1, and 2 rows",
-	} {
-		m, err := ReadMatrix(strings.NewReader(saved))
-		if got := fmt.Sprint(m.RTT); err == nil && got != want || err != nil && !strings.Contains(err.Error(), want) {
-			t.Errorf("%q: %s, %v", saved, got, err)
-		}
 	}
 }
 
