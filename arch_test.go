@@ -158,7 +158,7 @@ var apart = []room{
 	{"sim/mutants/hunt", "sim sim/mutants/found"},
 	{"generals", "text bft coin aba decision coin/cointest"},
 	{"netem", "text"},
-	{"attack", "codec pace bft batch coin seal rbc aba acs ledger decision net wire logsync client home"},
+	{"attack", "codec pace bft batch coin seal rbc aba acs ledger decision net wire logsync client home netem"},
 	{"bench", "text pace system access bft batch coin seal net api client netem chart topic"},
 	{"lab", "text pace freeport access bft batch coin aba decision api proof client app home survey examples/play generals netem attack bench topic"},
 	{"cmd/abad", "codec text names pace system freeport release access c2sp tiles bft batch coin seal ledger store api proof client home keygen logstore transparency node/offline node server member . survey top doctor examples/play sim sim/play sim/play/web sim/flp generals netem attack bench lab topic topic/sshkey"},

@@ -410,11 +410,12 @@ func benchAttackCommand() *cli.Command {
 			"The first column names the scenario. The last three show the cost before and during the attack: a\n" +
 			"node's CPU time, the most bytes that any node sent to the Byzantine member, and the most requests\n" +
 			"between any node and that member.\n\n" +
-			"Examples:\n   abad bench attack\n   abad bench attack --only votes --seconds 10",
+			"Examples:\n   abad bench attack\n   abad bench attack --only votes --seconds 10\n   abad bench attack --only member: --delay 50ms",
 		Flags: []cli.Flag{
 			&cli.StringFlag{Name: "only", Usage: "run only the scenarios with `TEXT` in their name"},
 			&cli.Float64Flag{Name: "seconds", Value: 3, Usage: "seconds to measure, both before and during each attack"},
 			&cli.Float64Flag{Name: "rate", Value: 60, Usage: "values per second for the whole cluster"},
+			&cli.DurationFlag{Name: "delay", Usage: "one-way delay between the nodes, including the Byzantine member"},
 			&cli.BoolFlag{Name: "json", Usage: "print a JSON object for each attack scenario"},
 		},
 		Action: maxArgs(0, runAttack),
@@ -431,9 +432,19 @@ type attackDocument struct {
 	Duplicated int     `json:"duplicated"`
 }
 
+// attackNodes counts the Byzantine member too.
+const attackNodes = 4
+
 func runAttack(c *cli.Context) error {
 	conf := bench.Config{Nodes: make([]bench.Node, 3), Size: 250, Rate: c.Float64("rate"), Seconds: c.Float64("seconds"), Warmup: time.Second}
 	if _, err := conf.Validate(); err != nil {
+		return usageError{err}
+	}
+	conf.Delay = c.Duration("delay")
+	if conf.Delay < 0 {
+		return usagef("--delay must not be negative")
+	}
+	if err := netem.Uniform(attackNodes, conf.Delay).Validate(attackNodes); err != nil {
 		return usageError{err}
 	}
 	const row = "%-42s %9s %9s %6s %11v %5v %6v %11s %15s %11s\n"

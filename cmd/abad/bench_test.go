@@ -164,6 +164,7 @@ func TestBenchUsage(t *testing.T) {
 		{"--moving", "cut", "--faulty", "0"}, {"--moving", "cut", "--faulty", "2"}, {"--moving", "cut", "--stop", "1@1"}, {"--moving", "cut", "--nodes", "3"},
 		{"--moving", "cut", "--idle"}, {"--moving", "cut", "--sealed"}, {"--moving", "cut", "--cluster", "x"}, {"--moving", "cut", "--suite", "short"},
 		{"attack", "--rate", "-1"}, {"attack", "--seconds", "0"}, {"attack", "--only", "nothing like this"}, {"attack", "extra"},
+		{"attack", "--delay", "-1ms"}, {"attack", "--delay", "2h"}, {"attack", "--delay", "50"},
 	} {
 		cmd := program(t, append([]string{"bench"}, args...)...)
 		text, err := cmd.CombinedOutput()

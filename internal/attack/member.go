@@ -15,6 +15,7 @@ import (
 	"abad/coin"
 	"abad/internal/decision"
 	"abad/internal/home"
+	"abad/internal/netem"
 	"abad/internal/pace"
 	"abad/internal/wire"
 	"abad/ledger"
@@ -44,7 +45,11 @@ type Member struct {
 }
 
 // NewMember takes the place of the node whose home this is.
-func NewMember(dir string) (*Member, error) {
+func NewMember(dir string) (*Member, error) { return NewMemberOn(dir, netem.Network{}) }
+
+// NewMemberOn is [NewMember] on an emulated network. Each node delays only what it sends, so a member that
+// bypassed the emulation would be closer to the others than they are to it.
+func NewMemberOn(dir string, network netem.Network) (*Member, error) {
 	h, err := home.Load(dir)
 	if err != nil {
 		return nil, err
@@ -52,6 +57,15 @@ func NewMember(dir string) (*Member, error) {
 	quorum := h.Roster.Quorum()
 	m := &Member{quorum: quorum, self: h.Self, key: h.Roster.Group.PublicKey()}
 	conf := h.Links()
+	if !network.Idle() {
+		var addrs []string
+		for _, peer := range conf.Peers {
+			addrs = append(addrs, peer.Addr)
+		}
+		if conf.Wrap, err = network.Wrap(int(h.Self), addrs); err != nil {
+			return nil, err
+		}
+	}
 	conf.OnPush = func(context.Context, bft.ID, []byte, int64, io.Reader) error { return errMute }
 	conf.OnRequest = func(ctx context.Context, from bft.ID, kind byte, _ []byte) ([]byte, error) {
 		if kind == wire.SwapStamp && quorum.Faulty() == 0 { // the others would wait for it before they say anything

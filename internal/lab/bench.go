@@ -344,7 +344,7 @@ func runPhase(ctx context.Context, conf bench.Config, member *attack.Member) (p 
 }
 
 // Attack measures one deed on a new cluster of three processes and a hostile member. conf has the load of
-// the other clients. errs gets what explains a failure.
+// the other clients, and the delay between all four. errs gets what explains a failure.
 func Attack(ctx context.Context, deed attack.Deed, conf bench.Config, errs io.Writer) (a Attacked, err error) {
 	err = withFleet(ctx, "bench", 4, Dealt, errs, func(ctx context.Context, f *fleet) error { return a.measure(ctx, f, deed, conf) })
 	return a, err
@@ -355,12 +355,17 @@ func (a *Attacked) measure(ctx context.Context, f *fleet, deed attack.Deed, conf
 	if err != nil {
 		return err
 	}
-	member, err := attack.NewMember(f.homes[3].Dir)
+	network := netem.Uniform(len(f.homes), conf.Delay)
+	flags, err := networkFlags(f.dir, network)
+	if err != nil {
+		return err
+	}
+	member, err := attack.NewMemberOn(f.homes[3].Dir, network)
 	if err != nil {
 		return err
 	}
 	f.hostile.Go(func() { member.Run(ctx) }) // if it cannot, no link comes up
-	if err := f.start(3); err != nil {
+	if err := f.start(3, flags...); err != nil {
 		return err
 	}
 	if err := f.connect(ctx, tokens["others"]); err != nil {

@@ -67,6 +67,32 @@ func TestFalsePositionsGetABoundedShare(t *testing.T) {
 	}
 }
 
+// The delay is on every link, in both directions. Emulation holds each packet, so no machine is fast enough to fail this.
+func TestAttackWithDelay(t *testing.T) {
+	tier.Slow(t)
+	const delay = 100 * time.Millisecond
+	deeds := attack.Deeds()
+	deed := deeds[slices.IndexFunc(deeds, func(d attack.Deed) bool { return d.Name == "member: headers of what is not there" })]
+	ctx, cancel := context.WithTimeout(t.Context(), fleetReady)
+	defer cancel()
+	var a Attacked
+	err := withFleet(ctx, "test", 4, Dealt, t.Output(), func(ctx context.Context, f *fleet) error {
+		if err := a.measure(ctx, f, deed, bench.Config{Size: 250, Rate: 20, Seconds: 0.5, Delay: delay}); err != nil {
+			return err
+		}
+		st, err := f.apis[0].Status(ctx)
+		for _, p := range st.Peers {
+			if p.RTT < 1.9*float64(delay.Milliseconds()) {
+				t.Errorf("the round trip to node %d takes %v ms", p.Node, p.RTT)
+			}
+		}
+		return err
+	})
+	if err != nil || a.Lost > 0 || a.Twice > 0 {
+		t.Fatalf("%v; %d lost, %d twice", err, a.Lost, a.Twice)
+	}
+}
+
 // Each kind of moving fault takes a node away, and brings it back.
 func TestSetAway(t *testing.T) {
 	_, logs, err := tryFleet(t.Context(), t, func(ctx context.Context, f *fleet) error {

@@ -1,11 +1,13 @@
 package lab
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io/fs"
+	"net"
 	"os"
 	"os/signal"
 	"slices"
@@ -15,6 +17,8 @@ import (
 	"time"
 
 	"abad"
+	"abad/internal/home"
+	"abad/internal/netem"
 )
 
 // TestMain makes the test binary a node if it is called like abad start, as a fleet does.
@@ -23,10 +27,39 @@ func TestMain(m *testing.M) {
 		os.Exit(m.Run())
 	}
 	ctx, _ := signal.NotifyContext(context.Background(), syscall.SIGTERM)
-	if err := abad.Run(ctx, os.Args[3], time.Minute, abad.Options{Output: os.Stderr}, func(context.Context, *abad.Node) {}); err != nil {
+	options := abad.Options{Output: os.Stderr}
+	var err error
+	if i := slices.Index(os.Args, "--"+FlagNetwork); i >= 0 {
+		options.Wrap, err = emulation(os.Args[i+1], os.Args[3])
+	}
+	if err == nil {
+		err = abad.Run(ctx, os.Args[3], time.Minute, options, func(context.Context, *abad.Node) {})
+	}
+	if err != nil {
 		fmt.Fprintln(os.Stderr, "cannot run:", err)
 		os.Exit(1)
 	}
+}
+
+// emulation does for the node in dir what abad start does with [FlagNetwork].
+func emulation(file, dir string) (func(net.PacketConn) net.PacketConn, error) {
+	h, err := home.Load(dir)
+	if err != nil {
+		return nil, err
+	}
+	data, err := os.ReadFile(file)
+	if err != nil {
+		return nil, err
+	}
+	network, err := netem.Read(bytes.NewReader(data))
+	if err != nil {
+		return nil, err
+	}
+	var addrs []string
+	for _, n := range h.Roster.Nodes {
+		addrs = append(addrs, n.Addr)
+	}
+	return network.Wrap(int(h.Self), addrs)
 }
 
 // tryFleet starts two nodes and calls use. It checks that nothing is left, and returns what was shown of the logs.
