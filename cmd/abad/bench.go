@@ -34,6 +34,8 @@ func benchCommand() *cli.Command {
 			"--ceiling compares the throughput with that of raw QUIC between the same processes. Values are\n" +
 			"streamed by default; with --requests, many clients each send one value per request, or as many as\n" +
 			"--bulk specifies.\n\n" +
+			"The first line names the target. Only --cluster selects a running cluster: ABAD_API and ABAD_CLUSTER\n" +
+			"do not. The values stay in that cluster's log, so the command warns before it submits any.\n\n" +
 			"--moving injects a fault into one node after another, each for one --period: freeze suspends the\n" +
 			"process, cut drops its packets, slow delays them by 300 ms, and restart kills and restarts it.\n" +
 			"Clients avoid the affected nodes.\n\n" +
@@ -55,7 +57,7 @@ func benchCommand() *cli.Command {
 			"   abad bench --topics --rate 200 --rate 2000",
 		Flags: []cli.Flag{
 			&cli.IntFlag{Name: "nodes", Value: 4, Usage: "number of nodes"},
-			&cli.StringFlag{Name: "cluster", TakesFile: true, Usage: "use a running cluster: its cluster.toml, a `FILE` with one URL per line, or anything that abad status --cluster accepts"},
+			&cli.StringFlag{Name: "cluster", TakesFile: true, Usage: "load a running cluster, whose log keeps the values: its cluster.toml, a `FILE` with one URL per line, or anything that abad status --cluster accepts"},
 			&cli.IntFlag{Name: "size", Value: 250, Usage: "size of a value in bytes"},
 			&cli.Float64SliceFlag{Name: "rate", Usage: "values per second for the whole cluster; may be repeated", DefaultText: "as many as possible"},
 			&cli.Float64Flag{Name: "seconds", Value: 10, Usage: "length of the measurement in seconds"},
@@ -149,18 +151,20 @@ func runBench(c *cli.Context) error {
 		}
 		b.Access.Members = pins(c, b.URLs...)
 	}
-	results, err := measure(c, b)
+	results, err := measure(c, b, func() { announceTarget(c, b) })
 	if len(results) == 0 {
 		return err
 	}
 	return cmp.Or(err, saveResults(results, c.String("out"), c.String("plots")))
 }
 
-// measure runs a benchmark and prints the results. With an error, it returns those so far.
-func measure(c *cli.Context, b lab.Bench) ([]bench.Result, error) {
+// measure runs a benchmark and prints the results. With an error, it returns those so far. It calls announce first,
+// unless the benchmark is impossible.
+func measure(c *cli.Context, b lab.Bench, announce func()) ([]bench.Result, error) {
 	if err := b.Check(); err != nil {
 		return nil, usageError{err}
 	}
+	announce()
 	if err := b.CheckQuorum(); err != nil && len(b.Scenario.Faults) > 0 {
 		fmt.Fprintf(c.App.ErrWriter, "abad: warning: %v\n", err)
 	}
@@ -172,10 +176,11 @@ func measure(c *cli.Context, b lab.Bench) ([]bench.Result, error) {
 	if c.Bool("json") && len(results) > 0 {
 		return results, cmp.Or(err, bench.WriteJSON(c.App.Writer, results...))
 	}
-	return results, cmp.Or(err, printResults(c.App.Writer, b.Scenario, results))
+	return results, cmp.Or(err, printResults(c.App.Writer, b, results))
 }
 
-func printResults(out io.Writer, s bench.Scenario, results []bench.Result) error {
+func printResults(out io.Writer, b lab.Bench, results []bench.Result) error {
+	s := b.Scenario
 	for i, r := range results {
 		if (s.Sealed && !r.Sealed || s.Topics && !r.Topics) && i+1 < len(results) {
 			continue // it is printed beside the next one
@@ -197,7 +202,7 @@ func printResults(out io.Writer, s bench.Scenario, results []bench.Result) error
 		if s.HTTP2 > 0 {
 			load += " over HTTP/2"
 		}
-		fmt.Fprintf(out, "%s: %d nodes, values of %d bytes, %s, %.4g s\n", s.Name, r.Nodes, r.Size, load, r.Seconds)
+		fmt.Fprintf(out, "%s: %d nodes, values of %d bytes, %s, %.4g s, against %s\n", s.Name, r.Nodes, r.Size, load, r.Seconds, benchTarget(b))
 		table := r.Print
 		if r.Sealed || r.Topics {
 			table = func(out io.Writer) error { return bench.PrintBeside(out, results[i-1], r) }
@@ -328,7 +333,11 @@ func runSuite(c *cli.Context) error {
 		if !strings.Contains(s.Name, c.String("only")) {
 			continue
 		}
-		results, err := measure(c, lab.Bench{Scenario: s, Rates: []float64{s.Rate}})
+		results, err := measure(c, lab.Bench{Scenario: s, Rates: []float64{s.Rate}}, func() {
+			if len(rows) == 0 {
+				announceTemporary(c, ", a new one for each scenario")
+			}
+		})
 		if err != nil {
 			if len(rows) > 0 && !c.Bool("json") {
 				fmt.Fprint(c.App.Writer, "\n", bench.Table(rows, about)) // an hour's work, perhaps
@@ -447,12 +456,20 @@ func runAttack(c *cli.Context) error {
 	if err := netem.Uniform(attackNodes, conf.Delay).Validate(attackNodes); err != nil {
 		return usageError{err}
 	}
+	announced, detail := false, ", a new one for each scenario"
+	if conf.Delay > 0 {
+		detail += fmt.Sprintf(", with a one-way delay of %v", conf.Delay)
+	}
 	const row = "%-42s %9s %9s %6s %11v %5v %6v %11s %15s %11s\n"
 	bad, heading := 0, fmt.Sprintf(row, "scenario", "before", "during", "ratio", "unanswered", "lost", "twice", "CPU, %", "kB/s", "requests/s")
 	change := func(before, during float64) string { return fmt.Sprintf("%.0f to %.0f", before, during) }
 	for _, deed := range attack.Deeds() {
 		if !strings.Contains(deed.Name, c.String("only")) {
 			continue
+		}
+		if !announced {
+			announceTemporary(c, detail)
+			announced = true
 		}
 		r, err := lab.Attack(c.Context, deed, conf, c.App.ErrWriter)
 		if err != nil {

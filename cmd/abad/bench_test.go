@@ -7,7 +7,10 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+	"time"
 
+	"abad/bench"
+	"abad/internal/lab"
 	"abad/internal/tier"
 )
 
@@ -106,6 +109,24 @@ func TestBenchAttack(t *testing.T) {
 	text := abad(t, "bench", "attack", "--only", "behind", "--seconds", "0.2")
 	if !regexp.MustCompile(`^scenario .* CPU, % +kB/s +requests/s\nmember: claims to be behind .* 0 +0( +\d+ to \d+){3}\n$`).MatchString(text) {
 		t.Error(text)
+	}
+}
+
+func TestBenchSaysWhatStaysInTheLog(t *testing.T) {
+	for want, b := range map[string]lab.Bench{
+		"about 3600 random values of 250 bytes":                              {Rates: []float64{100, 200}},
+		"about 1200 random values of 250 bytes":                              {Rates: []float64{50}, Scenario: bench.Scenario{Sealed: true}},
+		"about 4800 random values of 250 bytes, and new topics under bench/": {Rates: []float64{200}, Scenario: bench.Scenario{Topics: true}},
+		"random values at full speed for 24 s, possibly gigabytes":           {Rates: []float64{0, 100}},
+		"random values of 250 bytes, one at a time for 12 s":                 {Rates: []float64{0}, Scenario: bench.Scenario{Alone: true}},
+	} {
+		b.Scenario.Size, b.Scenario.Warmup, b.Scenario.Seconds = 250, 2*time.Second, 10
+		if got := leftInLog(b); !strings.HasSuffix(got, "stays there: "+want) {
+			t.Errorf("%q, want %q", got, want)
+		}
+	}
+	if got := benchTarget(lab.Bench{URLs: []string{"https://ann:secret@a.example"}}); strings.Contains(got, "secret") {
+		t.Error(got)
 	}
 }
 
