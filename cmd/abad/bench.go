@@ -35,7 +35,8 @@ func benchCommand() *cli.Command {
 			"streamed by default; with --requests, many clients each send one value per request, or as many as\n" +
 			"--bulk specifies.\n\n" +
 			"The first line names the target. Only --cluster selects a running cluster: ABAD_API and ABAD_CLUSTER\n" +
-			"do not. The values stay in that cluster's log, so the command warns before it submits any.\n\n" +
+			"do not. The values stay in that cluster's log, so the command warns before it submits any. It also\n" +
+			"warns if a run was too short to mean anything, or if queues were still filling at its end.\n\n" +
 			"--moving injects a fault into one node after another, each for one --period: freeze suspends the\n" +
 			"process, cut drops its packets, slow delays them by 300 ms, and restart kills and restarts it.\n" +
 			"Clients avoid the affected nodes.\n\n" +
@@ -173,6 +174,7 @@ func measure(c *cli.Context, b lab.Bench, announce func()) ([]bench.Result, erro
 	if b.URLs != nil {
 		err = apiError(b.URLs[0], err)
 	}
+	defer warnOfFlaws(c, b.Scenario, results) // below the figures, where it is seen
 	if c.Bool("json") && len(results) > 0 {
 		return results, cmp.Or(err, bench.WriteJSON(c.App.Writer, results...))
 	}
@@ -486,6 +488,7 @@ func runAttack(c *cli.Context) error {
 		if err != nil {
 			return err
 		}
+		flawOfAttack(r).warn(c, deed.Name+": ")
 		bad, heading = bad+r.Lost+r.Twice, ""
 	}
 	switch {
