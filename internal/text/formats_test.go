@@ -165,6 +165,11 @@ func TestTable(t *testing.T) {
 	} {
 		expect(t, data, outcome(Table([]byte(data))), want)
 	}
+	for _, n := range []int{maxSeparators, maxSeparators + 1} {
+		if _, err := Table(bytes.Repeat([]byte(","), n)); (err != nil) != (n > maxSeparators) {
+			t.Errorf("%d separators: %v", n, err)
+		}
+	}
 	for _, n := range []int{maxRows, maxRows + 1} {
 		if _, err := Table(bytes.Repeat([]byte("a\n"), n)); (err != nil) != (n > maxRows) {
 			t.Errorf("%d rows: %v", n, err)

@@ -91,8 +91,11 @@ type Row struct {
 	Cells []string
 }
 
-// maxRows is far more than a table of all nodes has. It keeps a file of very short lines from taking fifty times its size.
-const maxRows = 4096
+// These limits are several times what a table of 256 nodes needs. Without them, a file of tiny cells takes eighty times its size.
+const (
+	maxRows       = 4096
+	maxSeparators = 1 << 19
+)
 
 var (
 	quoted   = regexp.MustCompile(`"[^"]*"`)
@@ -129,6 +132,9 @@ func Table(data []byte) (rows []Row, err error) {
 	data = Clean(data)
 	in := csv.NewReader(bytes.NewReader(data))
 	in.Comma = separator(data)
+	if bytes.Count(data, []byte{byte(in.Comma)}) > maxSeparators {
+		return nil, fmt.Errorf("it has more than %d cells", maxSeparators)
+	}
 	in.Comment, in.FieldsPerRecord, in.TrimLeadingSpace = '#', -1, in.Comma != '\t'
 	for {
 		cells, err := in.Read()
