@@ -18,9 +18,11 @@ import (
 	"github.com/gorilla/websocket"
 )
 
+const cometBFTName = "CometBFT"
+
 func newCometBFT() *system {
 	return &system{
-		name: "CometBFT", nodes: 4, start: startCometBFT,
+		name: cometBFTName, nodes: 4, start: startCometBFT,
 		pinned: "cometbft", module: "github.com/cometbft/cometbft", program: "cometbft",
 		settings: map[string]string{
 			"proxy_app":                            "noop",
@@ -40,25 +42,26 @@ func newCometBFT() *system {
 			"storage.discard_abci_responses":       "true",
 			"tx_index.indexer":                     "null",
 		},
-		timeouts: map[string]string{
-			"consensus.timeout_propose":                 "30ms",
-			"consensus.timeout_propose_delta":           "50ms",
-			"consensus.timeout_prevote":                 "10ms",
-			"consensus.timeout_prevote_delta":           "10ms",
-			"consensus.timeout_precommit":               "1ms",
-			"consensus.timeout_precommit_delta":         "10ms",
-			"consensus.peer_query_maj23_sleep_duration": "100ms",
-		},
-		shortest: func(delay time.Duration) map[string]string {
-			delays := func(n time.Duration) string { return (n * max(delay, 5*time.Millisecond)).String() }
-			return map[string]string{
-				"consensus.timeout_propose": delays(3), "consensus.timeout_propose_delta": delays(1),
-				"consensus.timeout_prevote": delays(2), "consensus.timeout_prevote_delta": delays(1),
-				"consensus.timeout_precommit": delays(1), "consensus.timeout_precommit_delta": delays(1),
-				"consensus.peer_query_maj23_sleep_duration": delays(2),
-			}
-		},
+		timeouts: cometBFTTimeouts,
 	}
+}
+
+func cometBFTTimeouts(delay time.Duration) map[string]map[string]string {
+	if delay == 0 {
+		return map[string]map[string]string{short: {
+			"consensus.timeout_propose": "30ms", "consensus.timeout_propose_delta": "50ms",
+			"consensus.timeout_prevote": "10ms", "consensus.timeout_prevote_delta": "10ms",
+			"consensus.timeout_precommit": "1ms", "consensus.timeout_precommit_delta": "10ms",
+			"consensus.peer_query_maj23_sleep_duration": "100ms",
+		}}
+	}
+	delays := func(n time.Duration) string { return (n * max(delay, 5*time.Millisecond)).String() }
+	return map[string]map[string]string{short: {
+		"consensus.timeout_propose": delays(3), "consensus.timeout_propose_delta": delays(1),
+		"consensus.timeout_prevote": delays(2), "consensus.timeout_prevote_delta": delays(1),
+		"consensus.timeout_precommit": delays(1), "consensus.timeout_precommit_delta": delays(1),
+		"consensus.peer_query_maj23_sleep_duration": delays(2),
+	}}
 }
 
 // cometBFT learns of commits from the blocks that the nodes push. broadcast_tx_commit would be simpler, but it

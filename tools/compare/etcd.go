@@ -12,15 +12,22 @@ import (
 	"google.golang.org/grpc/credentials/insecure"
 )
 
+const etcdName = "etcd"
+
 func newEtcd() *system {
 	return &system{
-		name: "etcd", nodes: 3, start: startEtcd,
+		name: etcdName, nodes: 3, start: startEtcd,
 		pinned: "etcd", module: "go.etcd.io/etcd/server/v3", program: "go.etcd.io/etcd/server/v3",
 		settings: map[string]string{"log-level": "error"},
-		timeouts: map[string]string{"heartbeat-interval": "5", "election-timeout": "25"},
-		shortest: func(delay time.Duration) map[string]string {
+		timeouts: func(delay time.Duration) map[string]map[string]string {
+			beat := func(ms int64) map[string]string {
+				return map[string]string{"heartbeat-interval": fmt.Sprint(ms), "election-timeout": fmt.Sprint(5 * ms)}
+			}
+			if delay == 0 {
+				return map[string]map[string]string{short: beat(5)}
+			}
 			ms := max(delay.Milliseconds()/2, 5) // with an election timeout of one round trip, nobody is elected
-			return map[string]string{"heartbeat-interval": fmt.Sprint(ms), "election-timeout": fmt.Sprint(5 * ms)}
+			return map[string]map[string]string{short: beat(ms), medium: beat(2 * ms)}
 		},
 	}
 }

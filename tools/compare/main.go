@@ -23,6 +23,7 @@ import (
 type plan struct {
 	systems      []*system
 	rows         []row
+	timeouts     []string // nil: those that can matter in each row
 	rounds       int
 	delay        time.Duration
 	line         *line // nil: loopback
@@ -71,13 +72,20 @@ func parse(args []string, help io.Writer) (*plan, error) {
 	seconds := f.Int("seconds", 8, "length of each run, after a second of warm-up")
 	period := f.Duration("period", 0, "how long a node stays frozen or cut off (default 1s; with -delay 2s frozen, and 3s cut off)")
 	patience := f.Duration("patience", 0, "under a fault, how long the client waits before it also asks another node (default 100ms, or 20 delays)")
-	f.DurationVar(&p.delay, "delay", 0, "delay all packets between nodes by this `time`, one way; each peer then runs with default and with short timeouts")
+	f.DurationVar(&p.delay, "delay", 0, "delay all packets between nodes by this `time`, one way")
 	f.IntVar(&p.rounds, "rounds", 3, "runs of each system in each row; the table has their medians")
 	f.StringVar(&p.doc, "doc", "", "write the table between the marks in this Markdown `file`")
 	f.StringVar(&p.picture, "picture", "", "draw latency under the moving freeze into this SVG `file`")
 	f.Func("abad", "`path` of abad (default bin/abad); repeat it to compare builds", func(s string) error { programs = append(programs, s); return nil })
 	f.Func("set", "change a `setting`, like etcd.election-timeout=1000 or cometbft.consensus.timeout_propose=3s; may be repeated",
 		func(s string) error { changes = append(changes, s); return nil })
+	f.Func("timeouts", "try these `choices` for the peers in every row: default, medium, short (default: those that can matter)", func(s string) error {
+		p.timeouts = strings.Split(s, ",")
+		if slices.ContainsFunc(p.timeouts, func(c string) bool { return c != defaults && c != medium && c != short }) {
+			return errors.New("there are default, medium and short")
+		}
+		return nil
+	})
 	f.SetOutput(io.Discard)
 	if err := f.Parse(args); err != nil {
 		if errors.Is(err, flag.ErrHelp) {
@@ -116,7 +124,7 @@ func parse(args []string, help io.Writer) (*plan, error) {
 		return nil, errors.New("-picture needs freeze in -rows")
 	}
 	var err error
-	p.systems, err = newSystems(strings.Split(*systems, ","), programs, changes, p.delay)
+	p.systems, err = newSystems(strings.Split(*systems, ","), programs, changes)
 	return &p, err
 }
 
@@ -148,7 +156,7 @@ func (p *plan) run(ctx context.Context, out, progress io.Writer) error {
 	if err != nil {
 		return err
 	}
-	text := p.table(all, crowded(before, readUsage()))
+	text := p.table(all, crowded(before, readUsage())).String()
 	fmt.Fprint(out, text)
 	if p.doc != "" {
 		if err := p.writeDoc(text); err != nil {
@@ -161,25 +169,34 @@ func (p *plan) run(ctx context.Context, out, progress io.Writer) error {
 	return nil
 }
 
-// cell names the rounds of one system in one row, by their indexes in the plan.
-type cell struct{ row, system int }
+// cell names the rounds of one variant in one row.
+type cell struct {
+	row     int // its index in the plan
+	variant string
+}
 
 func (p *plan) measure(ctx context.Context, progress io.Writer) (map[cell][]result, error) {
 	all := map[cell][]result{}
-	done, total, began := 0, p.rounds*len(p.rows)*len(p.systems), time.Now()
+	variants := make([][]variant, len(p.rows))
+	done, total, began := 0, 0, time.Now()
+	for i, r := range p.rows {
+		for _, s := range p.systems {
+			variants[i] = append(variants[i], p.variants(s, r)...)
+		}
+		total += p.rounds * len(variants[i])
+	}
 	for round := range p.rounds {
 		for i, r := range p.rows {
-			for turn := range p.systems {
-				j := (round + turn) % len(p.systems) // no system is always the first
-				s := p.systems[j]
-				fmt.Fprintf(progress, "[%d/%d] %s, %s: ", done+1, total, s.name, r.title)
+			for turn := range variants[i] {
+				v := variants[i][(round+turn)%len(variants[i])] // no system is always the first
+				fmt.Fprintf(progress, "[%d/%d] %s, %s: ", done+1, total, v.name, r.title)
 				before := readUsage()
-				got, err := r.measure(ctx, s, p.line)
+				got, err := r.measure(ctx, v.tuned(), p.line)
 				if err != nil {
 					fmt.Fprintln(progress, "stopped")
-					return nil, fmt.Errorf("%s, %s: %w", s.name, r.title, err)
+					return nil, fmt.Errorf("%s, %s: %w", v.name, r.title, err)
 				}
-				all[cell{i, j}] = append(all[cell{i, j}], got)
+				all[cell{i, v.name}] = append(all[cell{i, v.name}], got)
 				done++
 				left := time.Since(began) / time.Duration(done) * time.Duration(total-done)
 				fmt.Fprintf(progress, "%s%s (%s left)\n", got, crowded(before, readUsage()), left.Round(time.Second))

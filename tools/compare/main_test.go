@@ -24,6 +24,7 @@ func TestWrongCommandLines(t *testing.T) {
 		"-rows 20001":                 `unknown row "20001"`,
 		"-rows frieze":                `unknown row "frieze"`,
 		"-systems abad,zookeeper":     `unknown system "zookeeper"`,
+		"-timeouts long":              "default, medium and short",
 		"-seconds 0":                  "-seconds",
 		"-seconds 601":                "-seconds",
 		"-rounds 0":                   "-rounds",
@@ -42,33 +43,56 @@ func TestWrongCommandLines(t *testing.T) {
 	}
 }
 
-func TestTimeoutsAreShortOnlyUnderAFault(t *testing.T) {
-	s := mustParse(t, "-systems etcd -set etcd.election-timeout=77").systems[0]
-	faulty, calm := s.tuned(freeze).settings, s.tuned(none).settings
-	if faulty["heartbeat-interval"] == "" || calm["heartbeat-interval"] != "" || faulty["election-timeout"] != "77" || calm["election-timeout"] != "77" {
-		t.Errorf("under a fault %v, without one %v", faulty, calm)
+func TestTimeoutsThatAreTried(t *testing.T) {
+	for line, want := range map[string]string{
+		"-rows 200":                 "abad; etcd, default timeouts; CometBFT, default timeouts",
+		"-rows freeze":              "abad; etcd, short timeouts 25; CometBFT, short timeouts 30ms",
+		"-delay 50ms -rows tripled": "abad; etcd, default timeouts; CometBFT, default timeouts",
+		"-delay 50ms -rows cut":     "abad; etcd, short timeouts 125; etcd, medium timeouts 250; CometBFT, short timeouts 150ms",
+		"-delay 50ms -rows 200 -timeouts default,medium":         "abad; etcd, default timeouts; etcd, medium timeouts 250; CometBFT, default timeouts",
+		"-delay 50ms -rows kill -set etcd.election-timeout=777":  "abad; etcd 777; CometBFT, short timeouts 150ms",
+		"-rows kill -systems etcd -set etcd.log-level=warn":      "etcd, short timeouts 25",
+		"-rows kill -systems abad -abad old -abad new -abad new": "old; new; new again",
+	} {
+		p := mustParse(t, line)
+		var got []string
+		for _, s := range p.systems {
+			for _, v := range p.variants(s, p.rows[0]) {
+				settings := v.tuned().settings
+				got = append(got, strings.TrimSpace(v.name+" "+settings["election-timeout"]+settings["consensus.timeout_propose"]))
+			}
+		}
+		if got := strings.Join(got, "; "); got != want {
+			t.Errorf("%s: %s", line, got)
+		}
 	}
 }
 
-func TestADistantPeerRunsTwice(t *testing.T) {
-	all := mustParse(t, "-systems abad,etcd -delay 50ms -set etcd.log-level=warn").systems
-	if len(all) != 3 {
-		t.Fatalf("%d systems", len(all))
-	}
-	usual, short := all[1].tuned(freeze).settings, all[2].tuned(none).settings
-	if usual["election-timeout"] != "" || short["election-timeout"] != "125" || usual["log-level"] != "warn" || short["log-level"] != "warn" {
-		t.Errorf("with default timeouts %v, with short ones %v", usual, short)
+func TestPeerIsShownAtItsBest(t *testing.T) {
+	p := mustParse(t, "-delay 50ms -systems etcd -rows freeze")
+	for p50, want := range map[float64]string{190: "etcd, medium timeouts", 210: "etcd, medium timeouts", 211: "etcd, short timeouts"} {
+		all := map[cell][]result{
+			{0, "etcd, short timeouts"}:  {{p50: 1, p99: 1}, {p50: 200, p99: 900}, {p50: 5000, p99: 5000}},
+			{0, "etcd, medium timeouts"}: {{p50: p50, p99: 800}},
+		}
+		table, panels := p.table(all, ""), p.panels(all)
+		if len(table.entries) != 1 || table.entries[0].variant != want || len(panels) != 1 || panels[0].name != want {
+			t.Errorf("%v ms against 200: the picture has %v, and the table\n%s", p50, panels, table)
+		}
+		if note := "- etcd, medium timeouts: also `election-timeout=250`, `heartbeat-interval=50`.\n"; !strings.Contains(table.String(), note) {
+			t.Errorf("no %q in\n%s", note, table)
+		}
 	}
 }
 
 func TestTableSaysWhoWins(t *testing.T) {
 	p := mustParse(t, "-systems etcd,abad -rows 200,clients -set etcd.election-timeout=77")
 	got := p.table(map[cell][]result{
-		{0, 0}: {{p50: 900, p99: 1500, pause: 20.4, answered: 99.99}, {p50: 2.54, p99: 1500, pause: 20.4, answered: 99.99}, {p50: 1, p99: 1, pause: 1}},
-		{0, 1}: {{p50: 10, p99: 30, pause: 20.1, answered: 100}},
-		{1, 0}: {{p50: 5, p99: 5, pause: 5, answered: 100, rate: 9000}},
-		{1, 1}: {{p50: 5, p99: 5, pause: 5, answered: 100, rate: 7000}, {p50: 5, p99: 5, pause: 5, answered: 100, rate: 8000}},
-	}, crowded(usage{all: 100, others: 50}, usage{all: 200, others: 61}))
+		{0, "etcd"}: {{p50: 900, p99: 1500, pause: 20.4, answered: 99.99}, {p50: 2.54, p99: 1500, pause: 20.4, answered: 99.99}, {p50: 1, p99: 1, pause: 1}},
+		{0, "abad"}: {{p50: 10, p99: 30, pause: 20.1, answered: 100}},
+		{1, "etcd"}: {{p50: 5, p99: 5, pause: 5, answered: 100, rate: 9000}},
+		{1, "abad"}: {{p50: 5, p99: 5, pause: 5, answered: 100, rate: 7000}, {p50: 5, p99: 5, pause: 5, answered: 100, rate: 8000}},
+	}, crowded(usage{all: 100, others: 50}, usage{all: 200, others: 61})).String()
 	for _, want := range []string{
 		"while other programs had 11 % of the processors.",
 		"| beats abad in |\n",
@@ -107,7 +131,7 @@ func TestOnlyMarkedLinesAreWritten(t *testing.T) {
 func TestPicture(t *testing.T) {
 	p := mustParse(t, "-systems abad -abad a<b -abad c -rows freeze -seconds 1")
 	middle := result{p50: 2, samples: []sample{{due: 500 * ms, done: 600 * ms, answered: true}, {due: 0, done: 4000 * ms}}}
-	got := string(p.draw(map[cell][]result{{0, 0}: {{p50: 3}, {p50: 1}, middle}, {0, 1}: {{}}}))
+	got := string(p.draw(map[cell][]result{{0, "a<b"}: {{p50: 3}, {p50: 1}, middle}, {0, "c"}: {{}}}))
 	// 100 ms is half way up the scale, and the value without an answer is a cross at its top.
 	for _, want := range []string{">a&lt;b<", ">median 2 ms", `d="M125.0 168.0h.1"`, `d="M-3.0 85l6 6m0-6l-6 6"`} {
 		if !strings.Contains(got, want) {
@@ -116,16 +140,8 @@ func TestPicture(t *testing.T) {
 	}
 }
 
-func TestPictureShowsEachPeerAtItsBest(t *testing.T) {
-	p := mustParse(t, "-delay 50ms -rows freeze")
-	var got []string
-	for _, s := range p.panels(map[cell][]result{{0, 0}: {{p50: 9}}, {0, 1}: {{p50: 5}}, {0, 2}: {{p50: 4}}, {0, 3}: {{p50: 6}}, {0, 4}: {{p50: 7}}}) {
-		got = append(got, s.system.name)
-	}
-	if got := strings.Join(got, "; "); got != "abad; etcd, short timeouts; CometBFT" {
-		t.Errorf("the picture shows %s", got)
-	}
-	if axis := scaleFor(p.delay); axis.height(100) != top+panelHeight || axis.height(1000) != top+panelHeight/2 {
+func TestAxisBeginsAtARoundTrip(t *testing.T) {
+	if axis := scaleFor(50 * ms); axis.height(100) != top+panelHeight || axis.height(1000) != top+panelHeight/2 {
 		t.Errorf("the axis begins at 1e%d ms", axis)
 	}
 }

@@ -38,22 +38,16 @@ func (s scale) height(ms float64) float64 {
 
 // shown is a panel of the picture.
 type shown struct {
-	system *system
-	round  result
+	name  string
+	round result
 }
 
-// panels returns each system's round under the moving freeze with the median p50. A peer appears only with the
-// timeouts that suit it better, so that the picture is legible at the width of a page.
+// panels returns each system's round under the moving freeze with the median p50, with the timeouts that the table shows.
 func (p *plan) panels(all map[cell][]result) (panels []shown) {
-	for j, s := range p.systems {
-		rounds := slices.SortedFunc(slices.Values(all[cell{p.freezeRow(), j}]), func(a, b result) int { return cmp.Compare(a.p50, b.p50) })
-		next := shown{s, rounds[len(rounds)/2]}
-		same := slices.IndexFunc(panels, func(other shown) bool { return s.isPeer() && other.system.pinned == s.pinned })
-		if same < 0 {
-			panels = append(panels, next)
-		} else if next.round.p50 < panels[same].round.p50 {
-			panels[same] = next
-		}
+	for _, s := range p.systems {
+		v, rounds := p.best(all, p.freezeRow(), s)
+		rounds = slices.SortedFunc(slices.Values(rounds), func(a, b result) int { return cmp.Compare(a.p50, b.p50) })
+		panels = append(panels, shown{v.name, rounds[len(rounds)/2]})
 	}
 	return panels
 }
@@ -76,7 +70,7 @@ func (p *plan) draw(all map[cell][]result) []byte {
 	fmt.Fprintf(&b, `<text x="%d" y="%d">seconds, at %d values/s; dashed lines: the freeze moves; crosses: no answer</text>`+"\n", left, h-8, r.rate)
 	for j, s := range panels {
 		fmt.Fprintf(&b, `<g transform="translate(%d)">`+"\n", left+j*(panelWidth+panelGap))
-		panel(&b, s.system.name, colours[j%len(colours)], s.round, r.length, axis)
+		panel(&b, s.name, colours[j%len(colours)], s.round, r.length, axis)
 		b.WriteString("</g>\n")
 	}
 	b.WriteString("</svg>\n")

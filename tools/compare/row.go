@@ -107,7 +107,7 @@ func (r row) measure(ctx context.Context, s *system, l *line) (got result, err e
 		fail(fmt.Errorf("the cluster took no value within %s; the log of node 0:\n%s", startLimit, c.log(0)))
 	})
 	defer late.Stop()
-	api, err := s.start(ctx, s.tuned(r.fault), c)
+	api, err := s.start(ctx, s, c)
 	if err != nil {
 		return got, err
 	}

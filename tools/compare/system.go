@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"maps"
 	"os/exec"
 	"path/filepath"
 	"slices"
@@ -20,10 +19,8 @@ type system struct {
 	nodes    int // as many as survive one fault
 	settings map[string]string
 
-	// timeouts are further settings, for the rows with a fault. Elsewhere they would fire only because a node is busy.
-	timeouts map[string]string
-	// shortest returns the shortest timeouts that are stable at a delay, without a fault. Its defaults are those that its manual advises.
-	shortest func(delay time.Duration) map[string]string
+	// timeouts returns the settings of each choice of timeouts, for a delay between nodes. nil: there is no choice.
+	timeouts func(delay time.Duration) map[string]map[string]string
 
 	// pinned is the directory of the module that pins the program, module the path that it requires.
 	pinned, module string
@@ -43,7 +40,7 @@ type led interface {
 	leads(ctx context.Context, node int) bool
 }
 
-func newSystems(names, programs, changes []string, delay time.Duration) ([]*system, error) {
+func newSystems(names, programs, changes []string) ([]*system, error) {
 	if len(programs) == 0 {
 		programs = []string{"bin/abad"}
 	}
@@ -55,6 +52,9 @@ func newSystems(names, programs, changes []string, delay time.Duration) ([]*syst
 				if len(programs) > 1 {
 					name = program
 				}
+				for slices.ContainsFunc(all, func(s *system) bool { return s.name == name }) {
+					name += " again" // a build against itself shows the noise
+				}
 				all = append(all, &system{name: name, program: program, nodes: 4, start: startAbad})
 			}
 		case "etcd":
@@ -64,9 +64,6 @@ func newSystems(names, programs, changes []string, delay time.Duration) ([]*syst
 		default:
 			return nil, fmt.Errorf("unknown system %q: there are abad, etcd and cometbft", name)
 		}
-	}
-	if delay > 0 {
-		all = atDistance(all, delay)
 	}
 	for _, change := range changes {
 		name, rest, _ := strings.Cut(change, ".")
@@ -78,38 +75,13 @@ func newSystems(names, programs, changes []string, delay time.Duration) ([]*syst
 		for _, s := range all {
 			if named(s) {
 				s.settings[key] = value
-				delete(s.timeouts, key)
+				if s.timeouts != nil && s.timeouts(0)[short][key] != "" {
+					s.timeouts = nil // the user has chosen
+				}
 			}
 		}
 	}
 	return all, nil
-}
-
-const shortName = ", short timeouts"
-
-// atDistance returns each peer twice: with its default timeouts, and with short ones. Both keep them in all rows.
-func atDistance(systems []*system, delay time.Duration) (all []*system) {
-	for _, s := range systems {
-		if all = append(all, s); s.isPeer() {
-			s.timeouts = nil
-			short := *s
-			short.name, short.settings = s.name+shortName, maps.Clone(s.settings)
-			maps.Copy(short.settings, s.shortest(delay))
-			all = append(all, &short)
-		}
-	}
-	return all
-}
-
-// tuned returns the system with the settings for a fault.
-func (s *system) tuned(f fault) *system {
-	if f == none || len(s.timeouts) == 0 {
-		return s
-	}
-	t := *s
-	t.settings = maps.Clone(s.settings)
-	maps.Copy(t.settings, s.timeouts)
-	return &t
 }
 
 func (s *system) isPeer() bool { return s.pinned != "" }
@@ -124,7 +96,7 @@ func (s *system) prepare(ctx context.Context, progress io.Writer) (err error) {
 	if s.version, err = output(exec.CommandContext(ctx, "go", "-C", dir, "list", "-m", "-f", "{{.Version}}", s.module)); err != nil {
 		return fmt.Errorf("is this the root of abad's repository? %w", err)
 	}
-	if !isInside() && !strings.HasSuffix(s.name, shortName) {
+	if !isInside() {
 		fmt.Fprintf(progress, "building %s %s, which takes minutes the first time\n", s.name, s.version)
 	}
 	s.program, err = output(exec.CommandContext(ctx, "go", "-C", dir, "tool", "-n", s.program))

@@ -49,60 +49,111 @@ func roundShare(percent float64) float64 { return math.Floor(percent*10+1e-6) / 
 
 func (c column) better(a, b float64) bool { return a != b && a > b == c.moreIsBetter }
 
-// table returns the medians in Markdown, with the settings that gave them. Figures are compared as they are printed.
-func (p *plan) table(all map[cell][]result, caveat string) string {
-	var b strings.Builder
-	rounds := fmt.Sprintf("Medians of %d rounds", p.rounds)
+// table is what a document shows. Figures are rounded, so that they are compared as they are printed.
+type table struct {
+	conditions string // what all its runs have in common
+	caveat     string // see crowded
+	entries    []entry
+	notes      []string // the settings
+}
+
+// entry is one system in one row.
+type entry struct {
+	row, variant string
+	figures      []float64 // by column; NaN: none
+}
+
+func (e entry) system() string {
+	name, _, _ := strings.Cut(e.variant, ", ")
+	return name
+}
+
+func (p *plan) conditions() string {
+	text := fmt.Sprintf("Medians of %d rounds", p.rounds)
 	if p.rounds == 1 {
-		rounds = "One round"
+		text = "One round"
 	}
+	text += fmt.Sprintf(" of %g s, on %d cores (%s/%s, %s)", p.rows[0].length.Seconds(), runtime.NumCPU(), runtime.GOOS, runtime.GOARCH, runtime.Version())
 	if p.delay > 0 {
-		caveat = fmt.Sprintf(", with %s between nodes, one way%s", p.delay, caveat)
+		text += fmt.Sprintf(", with %s between nodes, one way", p.delay)
 	}
-	fmt.Fprintf(&b, "%s of %g s, on %d cores (%s/%s, %s)%s. The best figure of each row is bold.\n\n| row | system |",
-		rounds, p.rows[0].length.Seconds(), runtime.NumCPU(), runtime.GOOS, runtime.GOARCH, runtime.Version(), caveat)
+	return text
+}
+
+// table returns the medians, with the settings that were tried.
+func (p *plan) table(all map[cell][]result, caveat string) table {
+	t := table{conditions: p.conditions(), caveat: caveat}
+	for i, r := range p.rows {
+		for _, s := range p.systems {
+			v, rounds := p.best(all, i, s)
+			e := entry{row: r.title, variant: v.name}
+			for _, c := range columns {
+				figure := c.round(median(rounds, c.of))
+				if c.closedLoop && r.rate > 0 {
+					figure = math.NaN()
+				}
+				e.figures = append(e.figures, figure)
+			}
+			t.entries = append(t.entries, e)
+		}
+	}
+	for _, s := range p.systems {
+		t.notes = append(t.notes, fmt.Sprintf("%s, %d nodes: %s.", strings.TrimSpace(s.name+" "+s.version), s.nodes, cmp.Or(list(s.settings), "its defaults")))
+		for _, r := range p.rows {
+			for _, v := range p.variants(s, r) {
+				if note := fmt.Sprintf("%s: also %s.", v.name, list(v.timeouts)); v.timeouts != nil && !slices.Contains(t.notes, note) {
+					t.notes = append(t.notes, note)
+				}
+			}
+		}
+	}
+	return t
+}
+
+const legend = ". The best figure of each row is bold. Of the timeouts that a peer tried in a row, it is shown with those that gave the lowest p50; within 5%, the p99 decides."
+
+// String returns the table in Markdown.
+func (t table) String() string {
+	var b strings.Builder
+	b.WriteString(t.conditions + t.caveat + legend + "\n\n| row | system |")
 	for _, c := range columns {
 		fmt.Fprintf(&b, " %s%s |", c.name, c.unit)
 	}
-	base := max(0, slices.IndexFunc(p.systems, func(s *system) bool { return !s.isPeer() }))
-	fmt.Fprintf(&b, " beats %s in |\n|---|---|%s---|\n", p.systems[base].name, strings.Repeat("--:|", len(columns)))
-	for i, r := range p.rows {
-		title := r.title
-		for j, s := range p.systems {
-			fmt.Fprintf(&b, "| %s | %s |", title, s.name)
+	isAbad := func(e entry) bool { return e.system() != etcdName && e.system() != cometBFTName }
+	base := t.entries[max(0, slices.IndexFunc(t.entries, isAbad))].system()
+	fmt.Fprintf(&b, " beats %s in |\n|---|---|%s---|\n", base, strings.Repeat("--:|", len(columns)))
+	for i, e := range t.entries {
+		title := e.row
+		if i > 0 && t.entries[i-1].row == e.row {
 			title = ""
-			var wins []string
-			for _, c := range columns {
-				if c.closedLoop && r.rate > 0 {
-					b.WriteString(" |")
+		}
+		fmt.Fprintf(&b, "| %s | %s |", title, e.variant)
+		var wins []string
+		for j, c := range columns {
+			own := e.figures[j]
+			if math.IsNaN(own) {
+				b.WriteString(" |")
+				continue
+			}
+			beats, beaten := false, false
+			for _, other := range t.entries {
+				if other.row != e.row {
 					continue
 				}
-				var figures []float64
-				for k := range p.systems {
-					figures = append(figures, c.round(median(all[cell{i, k}], c.of)))
-				}
-				own := figures[j]
-				beaten := slices.ContainsFunc(figures, func(other float64) bool { return c.better(other, own) })
-				beats := slices.ContainsFunc(figures, func(other float64) bool { return c.better(own, other) })
-				if beats && !beaten {
-					fmt.Fprintf(&b, " **%s** |", number(own))
-				} else {
-					fmt.Fprintf(&b, " %s |", number(own))
-				}
-				if c.better(own, figures[base]) {
+				beats, beaten = beats || c.better(own, other.figures[j]), beaten || c.better(other.figures[j], own)
+				if other.system() == base && c.better(own, other.figures[j]) {
 					wins = append(wins, c.name)
 				}
 			}
-			fmt.Fprintf(&b, " %s |\n", strings.Join(wins, ", "))
+			if beats && !beaten {
+				fmt.Fprintf(&b, " **%s** |", number(own))
+			} else {
+				fmt.Fprintf(&b, " %s |", number(own))
+			}
 		}
+		fmt.Fprintf(&b, " %s |\n", strings.Join(wins, ", "))
 	}
-	b.WriteString("\n")
-	for _, s := range p.systems {
-		fmt.Fprintf(&b, "- %s, %d nodes: %s.\n", strings.TrimSpace(s.name+" "+s.version), s.nodes, cmp.Or(list(s.settings), "its defaults"))
-		if len(s.timeouts) > 0 {
-			fmt.Fprintf(&b, "  In the rows with a fault also %s.\n", list(s.timeouts))
-		}
-	}
+	b.WriteString("\n- " + strings.Join(t.notes, "\n- ") + "\n")
 	return b.String()
 }
 
