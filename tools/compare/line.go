@@ -13,6 +13,7 @@ const firstPort, lastPeerPort = 2000, 4499
 
 // line carries the packets between nodes, TCP and UDP alike. Those of clients do not pass it.
 type line struct {
+	bbr     bool         // TCP uses it on the line
 	delay   atomic.Int64 // one way
 	cut     atomic.Int64 // 1 + the node whose packets are lost; 0: none
 	cluster atomic.Pointer[cluster]

@@ -38,13 +38,23 @@ func runInside(ctx context.Context) error {
 }
 
 // routes sends packets with a peer port to the device. When they come back from it, they are delivered.
+// TCP saves no metrics, or a connection would inherit the losses and delays of an earlier run.
 const routes = `ip link set lo up
 ip link set line up txqueuelen 10000
 for d in all line; do c=/proc/sys/net/ipv4/conf/$d; echo 1 >$c/accept_local; echo 1 >$c/route_localnet; echo 0 >$c/rp_filter; done
+echo 1 >/proc/sys/net/ipv4/tcp_no_metrics_save
 ip route add default dev line table 100 src 127.0.0.1
 ip rule add pref 100 lookup local
 ip rule del pref 0
 for p in tcp udp; do for side in sport dport; do ip rule add pref 10 iif lo ipproto $p $side %d-%d lookup 100; done; done`
+
+// useBBR fails if the kernel has no BBR. It sets the route, because a namespace's default can only be one that the host allows.
+const useBBR = "ip route change default dev line table 100 src 127.0.0.1 congctl bbr"
+
+func shell(ctx context.Context, script string) error {
+	_, err := output(exec.CommandContext(ctx, "sh", "-ec", "PATH=$PATH:/usr/sbin:/sbin\n"+script))
+	return err
+}
 
 // openLine must be called inside.
 func openLine(ctx context.Context) (*line, error) {
@@ -57,11 +67,10 @@ func openLine(ctx context.Context) (*line, error) {
 	if err := unix.IoctlIfreq(fd, unix.TUNSETIFF, request); err != nil {
 		return nil, errors.Join(fmt.Errorf("-delay needs a TUN device: %w", err), unix.Close(fd))
 	}
-	script := exec.CommandContext(ctx, "sh", "-ec", "PATH=$PATH:/usr/sbin:/sbin\n"+fmt.Sprintf(routes, firstPort, lastPeerPort))
-	if _, err := output(script); err != nil {
+	if err := shell(ctx, fmt.Sprintf(routes, firstPort, lastPeerPort)); err != nil {
 		return nil, errors.Join(fmt.Errorf("-delay needs ip from iproute2: %w", err), unix.Close(fd))
 	}
-	l := new(line)
+	l := &line{bbr: shell(ctx, useBBR) == nil}
 	go func() { _ = l.run(os.NewFile(uintptr(fd), "line")) }() // then no value gets a receipt
 	return l, nil
 }

@@ -3,6 +3,7 @@ package main
 import (
 	"fmt"
 	"os"
+	"strings"
 	"syscall"
 	"time"
 )
@@ -34,4 +35,16 @@ func crowded(from, to usage) string {
 		return fmt.Sprintf(", while other programs had %.0f %% of the processors", 100*share)
 	}
 	return ""
+}
+
+// congestionControl names what TCP uses between nodes. The line is nil on loopback.
+func congestionControl(l *line) string {
+	if l != nil && l.bbr {
+		return "BBR"
+	}
+	name, err := os.ReadFile("/proc/sys/net/ipv4/tcp_congestion_control")
+	if err != nil {
+		return "the system's congestion control"
+	}
+	return strings.ToUpper(strings.TrimSpace(string(name)))
 }

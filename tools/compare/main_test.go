@@ -145,3 +145,11 @@ func TestAxisBeginsAtARoundTrip(t *testing.T) {
 		t.Errorf("the axis begins at 1e%d ms", axis)
 	}
 }
+
+func TestTableNamesTheCongestionControl(t *testing.T) {
+	p := mustParse(t, "-delay 50ms")
+	p.line = &line{bbr: true}
+	if got := p.conditions(); !strings.HasSuffix(got, "with 50ms between nodes, one way, and BBR for the peers' TCP") {
+		t.Error(got)
+	}
+}

@@ -77,7 +77,7 @@ func (p *plan) conditions() string {
 	if p.delay > 0 {
 		text += fmt.Sprintf(", with %s between nodes, one way", p.delay)
 	}
-	return text
+	return text + ", and " + congestionControl(p.line) + " for the peers' TCP"
 }
 
 // table returns the medians, with the settings that were tried.
