@@ -8,14 +8,12 @@ import (
 	"time"
 )
 
-const valueSize = 250
-
 type value struct{ id, text string }
 
-func newValue() value {
-	var random [valueSize / 2]byte
-	_, _ = rand.Read(random[:])
-	return value{id: rand.Text(), text: hex.EncodeToString(random[:])}
+func newValue(size int) value {
+	random := make([]byte, (size+1)/2)
+	_, _ = rand.Read(random)
+	return value{id: rand.Text(), text: hex.EncodeToString(random)[:size]}
 }
 
 // client is the same for all systems. It is not told of faults: it knows only which nodes answer.
@@ -78,7 +76,7 @@ func (c *client) submit(ctx context.Context, v value) bool {
 	}
 }
 
-// choose returns the next node in turn that is neither last nor silent; if all others are silent, the next of them.
+// choose returns the next node in turn that is neither last nor silent; if all others are silent, the next of them. A lone node is asked again.
 // probe, unless it is -1, is a silent node that is due for a copy, so that it can show that it is back.
 func (c *client) choose(last int) (node, probe int) {
 	c.mu.Lock()
@@ -87,7 +85,7 @@ func (c *client) choose(last int) (node, probe int) {
 	node, probe = -1, -1
 	for i := range c.nodes {
 		next := (c.turn + i) % len(c.nodes)
-		if next != last && (node < 0 || c.nodes[node].silent(now) && !c.nodes[next].silent(now)) {
+		if (next != last || len(c.nodes) == 1) && (node < 0 || c.nodes[node].silent(now) && !c.nodes[next].silent(now)) {
 			node = next
 		}
 	}

@@ -9,7 +9,7 @@ import (
 	"time"
 )
 
-const ms = time.Millisecond
+const ms, warmUp = time.Millisecond, usualWarmUp
 
 // scripted is a service whose nodes behave as a test says, in simulated time.
 type scripted func(ctx context.Context, node int) error
@@ -23,7 +23,7 @@ func after(ctx context.Context, d time.Duration) error {
 
 // simulate loads four nodes for 4 s after the warm-up.
 func simulate(t *testing.T, rate int, s scripted) result {
-	r := row{rate: rate, length: 4 * time.Second}
+	r := row{rate: rate, warmUp: warmUp, length: 4 * time.Second}
 	ctx, stop := context.WithTimeout(t.Context(), warmUp+r.length+grace)
 	defer stop()
 	return summarize(r.load(ctx, newClient(s, 4, 100*ms), time.Now().Add(warmUp)), r.length)
@@ -146,6 +146,8 @@ type elected struct {
 func (e elected) leads(_ context.Context, node int) bool {
 	return node == 1 && !time.Now().Before(e.at)
 }
+
+func (elected) handOver(context.Context, int, int) error { return errors.New("refused") }
 
 func TestVictim(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {

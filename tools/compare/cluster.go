@@ -17,6 +17,8 @@ import (
 type cluster struct {
 	dir               string
 	peerPort, apiPort int // of node 0; the next node has the next ones
+	size              int
+	mu                sync.Mutex // the line reads nodes while they start
 	nodes             []*process
 	fail              func(error) // is told of a node that ends by itself
 	line              *line       // nil: the nodes talk over loopback
@@ -35,7 +37,7 @@ func newCluster(nodes int, fail func(error)) (*cluster, error) {
 		return nil, err
 	}
 	dir, err := os.MkdirTemp("", "compare")
-	return &cluster{dir: dir, peerPort: port, apiPort: port + apiOffset, fail: fail}, err
+	return &cluster{dir: dir, size: nodes, peerPort: port, apiPort: port + apiOffset, fail: fail}, err
 }
 
 func (c *cluster) home(node int) string { return filepath.Join(c.dir, fmt.Sprint("node", node)) }
@@ -45,12 +47,21 @@ func (c *cluster) api(node int) string  { return loopback(c.apiPort + node) }
 // owner returns the node that has a port, or -1. The port from which a node has dialled is looked up once, in the background,
 // because that can take longer than a packet may wait.
 func (c *cluster) owner(s socket) int {
-	if node := int(s.port) - c.peerPort; node >= 0 && node < len(c.nodes) {
+	if node := int(s.port) - c.peerPort; node >= 0 && node < c.size {
 		return node
 	}
 	node, asked := c.owners.LoadOrStore(s, -1)
 	if !asked {
-		go func() { c.owners.Store(s, s.holder(c.nodes)) }()
+		go func() {
+			c.mu.Lock()
+			nodes := c.nodes
+			c.mu.Unlock()
+			if node := s.holder(nodes); node >= 0 {
+				c.owners.Store(s, node)
+			} else {
+				c.owners.Delete(s) // a failed dial, whose port may be used again
+			}
+		}()
 	}
 	return node.(int)
 }
@@ -78,7 +89,9 @@ func (c *cluster) start(program string, args ...string) error {
 		return err
 	}
 	p := &process{Process: cmd.Process, ended: make(chan struct{})}
+	c.mu.Lock()
 	c.nodes = append(c.nodes, p)
+	c.mu.Unlock()
 	go func() {
 		defer close(p.ended)
 		_ = cmd.Wait()

@@ -22,7 +22,7 @@ const cometBFTName = "CometBFT"
 
 func newCometBFT() *system {
 	return &system{
-		name: cometBFTName, nodes: 4, start: startCometBFT,
+		name: cometBFTName, nodes: 4, rotates: true, start: startCometBFT,
 		pinned: "cometbft", module: "github.com/cometbft/cometbft", program: "cometbft",
 		settings: map[string]string{
 			"proxy_app":                            "noop",
@@ -38,6 +38,7 @@ func newCometBFT() *system {
 			"mempool.recheck":                      "false",
 			"mempool.size":                         "100000",
 			"mempool.cache_size":                   "100000",
+			"rpc.max_body_bytes":                   "2000000",
 			"rpc.max_open_connections":             "0",
 			"storage.discard_abci_responses":       "true",
 			"tx_index.indexer":                     "null",

@@ -76,3 +76,11 @@ func (e etcd) leads(ctx context.Context, node int) bool {
 	status, err := pb.NewMaintenanceClient(e[node]).Status(ctx, &pb.StatusRequest{})
 	return err == nil && status.Leader == status.Header.MemberId
 }
+
+func (e etcd) handOver(ctx context.Context, leader, successor int) error {
+	status, err := pb.NewMaintenanceClient(e[successor]).Status(ctx, &pb.StatusRequest{})
+	if err == nil {
+		_, err = pb.NewMaintenanceClient(e[leader]).MoveLeader(ctx, &pb.MoveLeaderRequest{TargetID: status.Header.MemberId})
+	}
+	return err
+}

@@ -25,6 +25,7 @@ type plan struct {
 	rows         []row
 	timeouts     []string // nil: those that can matter in each row
 	rounds       int
+	warmUp       int // seconds; 0: the usual one of each row
 	delay        time.Duration
 	line         *line // nil: loopback
 	doc, picture string
@@ -59,7 +60,7 @@ func main() {
 
 const (
 	nearRows = "10,200,1000,clients,kill,freeze"
-	farRows  = "200,kill,freeze,cut,clients,tripled"
+	farRows  = "200,one,distant,200/1%,200/8kB/1%,100/32kB/0.1%,kill,freeze,cut,clients,tripled"
 	maxDelay = 300 * time.Millisecond // a receipt must come within calmPatience
 )
 
@@ -68,8 +69,9 @@ func parse(args []string, help io.Writer) (*plan, error) {
 	var programs, changes []string
 	f := flag.NewFlagSet("compare", flag.ContinueOnError)
 	systems := f.String("systems", "abad,etcd,cometbft", "the `systems` to run")
-	rows := f.String("rows", "", "the `rows` to measure; a number is values/s without a fault (default "+nearRows+"; with -delay "+farRows+")")
-	seconds := f.Int("seconds", 8, "length of each run, after a second of warm-up")
+	rows := f.String("rows", "", "the `rows` to measure; a number is values/s without a fault, and /SIZE and /LOSS may follow any row\n(default "+nearRows+"; with -delay "+farRows+")")
+	seconds := f.Int("seconds", 8, "length of each run, after its warm-up")
+	f.IntVar(&p.warmUp, "warmup", 0, "`seconds` of load before each run (default 1; with loss or a distant node 8)")
 	period := f.Duration("period", 0, "how long a node stays frozen or cut off (default 1s; with -delay 2s frozen, and 3s cut off)")
 	patience := f.Duration("patience", 0, "under a fault, how long the client waits before it also asks another node (default 100ms, or 20 delays)")
 	f.DurationVar(&p.delay, "delay", 0, "delay all packets between nodes by this `time`, one way")
@@ -105,6 +107,8 @@ func parse(args []string, help io.Writer) (*plan, error) {
 		return nil, errors.New("-rounds must be at least 1")
 	case *seconds < 1 || *seconds > maxSeconds:
 		return nil, fmt.Errorf("-seconds must be from 1 to %d", maxSeconds)
+	case given["warmup"] && (p.warmUp < 1 || p.warmUp > maxSeconds):
+		return nil, fmt.Errorf("-warmup must be from 1 to %d", maxSeconds)
 	case p.delay < 0 || p.delay > maxDelay:
 		return nil, fmt.Errorf("-delay must be from 0 to %s", maxDelay)
 	case given["period"] && *period < time.Millisecond || given["patience"] && *patience < time.Millisecond:
@@ -113,10 +117,17 @@ func parse(args []string, help io.Writer) (*plan, error) {
 	if *rows == "" && p.delay > 0 {
 		*rows = farRows
 	}
-	for name := range strings.SplitSeq(cmp.Or(*rows, nearRows), ",") {
-		r, err := newRow(name, time.Duration(*seconds)*time.Second, *period, cmp.Or(*patience, max(100*time.Millisecond, 20*p.delay)), p.delay)
+	times := row{
+		warmUp: time.Duration(p.warmUp) * time.Second, length: time.Duration(*seconds) * time.Second,
+		period: *period, patience: cmp.Or(*patience, max(100*time.Millisecond, 20*p.delay)), delay: p.delay,
+	}
+	for text := range strings.SplitSeq(cmp.Or(*rows, nearRows), ",") {
+		r, err := newRow(text, times)
 		if err != nil {
 			return nil, err
+		}
+		if slices.ContainsFunc(p.rows, func(other row) bool { return other.title == r.title }) {
+			return nil, fmt.Errorf("row %s is given twice", text)
 		}
 		p.rows = append(p.rows, r)
 	}
@@ -191,7 +202,7 @@ func (p *plan) measure(ctx context.Context, progress io.Writer) (map[cell][]resu
 				v := variants[i][(round+turn)%len(variants[i])] // no system is always the first
 				fmt.Fprintf(progress, "[%d/%d] %s, %s: ", done+1, total, v.name, r.title)
 				before := readUsage()
-				got, err := r.measure(ctx, v.tuned(), p.line)
+				got, err := r.measure(ctx, v.tuned(r), p.line)
 				if err != nil {
 					fmt.Fprintln(progress, "stopped")
 					return nil, fmt.Errorf("%s, %s: %w", v.name, r.title, err)

@@ -19,12 +19,25 @@ func mustParse(t *testing.T, line string) *plan {
 
 func TestWrongCommandLines(t *testing.T) {
 	mustParse(t, "-rows 1,20000 -seconds 600 -rounds 1 -period 1ms -set etcd.election-timeout=1000")
+	mustParse(t, "-delay 1ms -rows 400/1000kB,1/1B/99% -seconds 9 -warmup 1")
 	for line, want := range map[string]string{
 		"-rows 0":                     `unknown row "0"`,
 		"-rows 20001":                 `unknown row "20001"`,
 		"-rows frieze":                `unknown row "frieze"`,
 		"-systems abad,zookeeper":     `unknown system "zookeeper"`,
 		"-timeouts long":              "default, medium and short",
+		"-rows 200/1%":                "needs -delay",
+		"-rows distant":               "needs -delay",
+		"-rows 1/1001kB":              "neither a size",
+		"-rows 1/0B":                  "neither a size",
+		"-rows 1/32":                  "neither a size",
+		"-rows 1/":                    "neither a size",
+		"-delay 1ms -rows 1/100%":     "nor a loss",
+		"-delay 1ms -rows 1/NaN%":     "nor a loss",
+		"-rows 401/1000kB -seconds 9": "over 4 GB",
+		"-rows 200,200/250B":          "twice",
+		"-warmup 0":                   "-warmup",
+		"-warmup 601":                 "-warmup",
 		"-seconds 0":                  "-seconds",
 		"-seconds 601":                "-seconds",
 		"-rounds 0":                   "-rounds",
@@ -46,6 +59,7 @@ func TestWrongCommandLines(t *testing.T) {
 func TestTimeoutsThatAreTried(t *testing.T) {
 	for line, want := range map[string]string{
 		"-rows 200":                 "abad; etcd, default timeouts; CometBFT, default timeouts",
+		"-delay 50ms -rows distant": "abad; etcd, default timeouts; CometBFT, default timeouts; CometBFT, short timeouts for 20 ms 60ms",
 		"-rows freeze":              "abad; etcd, short timeouts 25; CometBFT, short timeouts 30ms",
 		"-delay 50ms -rows tripled": "abad; etcd, default timeouts; CometBFT, default timeouts",
 		"-delay 50ms -rows cut":     "abad; etcd, short timeouts 125; etcd, medium timeouts 250; CometBFT, short timeouts 150ms",
@@ -58,7 +72,7 @@ func TestTimeoutsThatAreTried(t *testing.T) {
 		var got []string
 		for _, s := range p.systems {
 			for _, v := range p.variants(s, p.rows[0]) {
-				settings := v.tuned().settings
+				settings := v.tuned(p.rows[0]).settings
 				got = append(got, strings.TrimSpace(v.name+" "+settings["election-timeout"]+settings["consensus.timeout_propose"]))
 			}
 		}

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"strconv"
+	"strings"
 	"sync"
 	"syscall"
 	"time"
@@ -13,15 +14,22 @@ import (
 
 const (
 	clients   = 1000 // of the closed loop
-	faultRate = 200  // values/s in the rows with a fault
+	usualRate = 200  // values/s in the rows that have a name
+	usualSize = 250  // bytes
 
 	// Each value keeps a goroutine until its receipt, and a sample for good.
 	maxRate, maxSeconds = 20_000, 600
+	// All three systems take a value of maxSize, and a run's values may all be waiting in memory.
+	maxSize, maxBytes = 1_000_000, 4_000_000_000
 
-	warmUp     = time.Second
-	grace      = 3 * time.Second // for the receipts of the last values
-	startLimit = time.Minute
-	poll       = 10 * time.Millisecond
+	// The row with a distant node has these delays, one way, whatever the other rows have.
+	nearDelay, farDelay = 20 * time.Millisecond, 150 * time.Millisecond
+
+	usualWarmUp = time.Second
+	longWarmUp  = 8 * time.Second // for congestion control to settle on a lossy or a long link
+	grace       = 3 * time.Second // for the receipts of the last values
+	startLimit  = time.Minute
+	poll        = 10 * time.Millisecond
 
 	// Without a fault a node is slow only because it is busy, and copies of values would add to its load.
 	calmPatience = 2 * time.Second
@@ -37,40 +45,108 @@ const (
 	slowdown // the delay triples
 )
 
-// row is a load and a fault.
+func (f fault) stopsANode() bool { return f == kill || f == freeze || f == cut }
+
+// layout is where nodes and clients are.
+type layout int
+
+const (
+	even    layout = iota // the nodes are equally far apart, and all have clients
+	oneNode               // all clients are at one node, which leads if any does
+	distant               // the last of distantNodes is far away, and has no clients
+)
+
+// distantNodes is the same for all systems, so that they have the same sites and clients. Each needs the three near ones.
+const distantNodes = 4
+
+// row is a load, a network and a fault.
 type row struct {
-	title                    string
-	rate                     int // values/s; 0 is the closed loop
-	fault                    fault
-	length, period, patience time.Duration
-	delay                    time.Duration // between nodes, one way
+	title  string
+	rate   int     // values/s; 0 is the closed loop
+	size   int     // of a value, in bytes
+	loss   float64 // share of the packets between nodes
+	fault  fault
+	layout layout
+
+	warmUp, length, period, patience time.Duration
+	delay                            time.Duration // between nodes, one way
 }
 
-// newRow returns a row. A period of 0 is the usual one.
-func newRow(name string, length, period, patience, delay time.Duration) (row, error) {
-	r := row{length: length, period: cmp.Or(period, usualPeriod(name, delay)), patience: calmPatience, delay: delay}
-	if delay == 0 && (name == "cut" || name == "tripled") {
-		return r, fmt.Errorf("row %s needs -delay", name)
-	}
+// newRow returns the row for a text like 100/32kB/0.1%. It takes its times from given, where a warm-up or period of 0 is the usual one.
+func newRow(text string, given row) (row, error) {
+	parts := strings.Split(text, "/")
+	r, name := given, parts[0]
+	r.rate, r.size, r.period = usualRate, usualSize, cmp.Or(r.period, usualPeriod(name, r.delay))
 	switch name {
 	case "clients":
-		r.title = thousands(clients) + " clients"
+		r.title, r.rate = thousands(clients)+" clients", 0
 	case "kill":
-		r.title, r.rate, r.fault, r.patience = "a node is killed", faultRate, kill, patience
+		r.title, r.fault = "a node is killed", kill
 	case "freeze":
-		r.title, r.rate, r.fault, r.patience = fmt.Sprintf("a freeze moves every %g s", r.period.Seconds()), faultRate, freeze, patience
+		r.title, r.fault = fmt.Sprintf("a freeze moves every %g s", r.period.Seconds()), freeze
 	case "cut":
-		r.title, r.rate, r.fault, r.patience = fmt.Sprintf("a cut moves every %g s", r.period.Seconds()), faultRate, cut, patience
+		r.title, r.fault = fmt.Sprintf("a cut moves every %g s", r.period.Seconds()), cut
 	case "tripled":
-		r.title, r.rate, r.fault = "the delay triples", faultRate, slowdown
+		r.title, r.fault = "the delay triples", slowdown
+	case "one":
+		r.title, r.layout = "all clients at one node", oneNode
+	case "distant":
+		r.title = fmt.Sprintf("three nodes %d ms apart, one %d ms away", nearDelay.Milliseconds(), farDelay.Milliseconds())
+		r.layout, r.delay = distant, nearDelay
 	default:
 		var err error
 		if r.rate, err = strconv.Atoi(name); err != nil || r.rate < 1 || r.rate > maxRate {
-			return r, fmt.Errorf("unknown row %q: there are clients, kill, freeze, cut, tripled, and rates from 1 to %d", name, maxRate)
+			return r, fmt.Errorf("unknown row %q: there are clients, kill, freeze, cut, tripled, one, distant, and rates from 1 to %d", name, maxRate)
 		}
 		r.title = thousands(r.rate) + " values/s"
 	}
+	for _, part := range parts[1:] {
+		if err := r.set(part); err != nil {
+			return r, fmt.Errorf("row %q: %w", text, err)
+		}
+	}
+	if r.size%1000 == 0 {
+		r.title += fmt.Sprintf(", %s kB each", thousands(r.size/1000))
+	} else if r.size != usualSize {
+		r.title += fmt.Sprintf(", %s B each", thousands(r.size))
+	}
+	if r.loss > 0 {
+		r.title += fmt.Sprintf(", %.4g%% loss", 100*r.loss)
+	}
+	if r.loss > 0 || r.layout == distant {
+		r.warmUp = cmp.Or(r.warmUp, longWarmUp)
+	}
+	r.warmUp = cmp.Or(r.warmUp, usualWarmUp)
+	if !r.fault.stopsANode() {
+		r.patience = calmPatience
+	}
+	switch {
+	case given.delay == 0 && (r.fault == cut || r.fault == slowdown || r.layout == distant || r.loss > 0):
+		return r, fmt.Errorf("row %s needs -delay", text)
+	case float64(r.rate)*float64(r.size)*(r.warmUp+r.length).Seconds() > maxBytes:
+		return r, fmt.Errorf("row %s would submit over %d GB in a run", text, maxBytes/1_000_000_000)
+	}
 	return r, nil
+}
+
+// set reads a size like 250B or 32kB, or a loss like 0.1%.
+func (r *row) set(text string) error {
+	if number, ok := strings.CutSuffix(text, "%"); ok {
+		if percent, err := strconv.ParseFloat(number, 64); err == nil && percent >= 0 && percent < 100 {
+			r.loss = percent / 100
+			return nil
+		}
+	} else if number, ok := strings.CutSuffix(text, "B"); ok {
+		unit := 1
+		if number, ok = strings.CutSuffix(number, "k"); ok {
+			unit = 1000
+		}
+		if n, err := strconv.Atoi(number); err == nil && n >= 1 && n <= maxSize/unit {
+			r.size = n * unit
+			return nil
+		}
+	}
+	return fmt.Errorf("%q is neither a size from 1B to %dkB nor a loss below 100%%", text, maxSize/1000)
 }
 
 func usualPeriod(name string, delay time.Duration) time.Duration {
@@ -100,8 +176,7 @@ func (r row) measure(ctx context.Context, s *system, l *line) (got result, err e
 	}()
 
 	if c.line = l; l != nil {
-		l.cut.Store(0)
-		l.delay.Store(int64(r.delay))
+		l.reset(c, r)
 	}
 	late := time.AfterFunc(startLimit, func() {
 		fail(fmt.Errorf("the cluster took no value within %s; the log of node 0:\n%s", startLimit, c.log(0)))
@@ -118,11 +193,15 @@ func (r row) measure(ctx context.Context, s *system, l *line) (got result, err e
 			}
 		}
 	}
+	client, err := r.client(ctx, api, s.nodes)
+	if err != nil {
+		return got, err
+	}
 	if late.Stop(); l != nil {
-		l.cluster.Store(c)
+		l.loss.Store(&r.loss)
 	}
 
-	began := time.Now().Add(warmUp)
+	began := time.Now().Add(r.warmUp)
 	running, stop := context.WithDeadline(ctx, began.Add(r.length+grace))
 	var faults []time.Duration
 	var disturber sync.WaitGroup
@@ -132,7 +211,7 @@ func (r row) measure(ctx context.Context, s *system, l *line) (got result, err e
 			fail(err)
 		}
 	})
-	samples := r.load(running, newClient(api, s.nodes, r.patience), began)
+	samples := r.load(running, client, began)
 	stop()
 	disturber.Wait()
 	if r.fault != none && len(faults) == 0 {
@@ -143,18 +222,39 @@ func (r row) measure(ctx context.Context, s *system, l *line) (got result, err e
 	return got, nil
 }
 
+// client returns the client for the row's layout, and puts a leader where it does best.
+func (r row) client(ctx context.Context, api service, nodes int) (*client, error) {
+	if r.layout == even {
+		return newClient(api, nodes, r.patience), nil
+	}
+	if l, ok := api.(led); ok {
+		for !l.leads(ctx, 0) {
+			if leader, ok := victim(ctx, api, nodes, -1); ok {
+				_ = l.handOver(ctx, leader, 0) // the loop sees whether it worked
+			}
+			if !sleep(ctx, poll) {
+				return nil, ctx.Err()
+			}
+		}
+	}
+	if r.layout == oneNode {
+		return newClient(api, 1, r.patience), nil
+	}
+	return newClient(api, nodes-1, r.patience), nil
+}
+
 // takes reports whether a node commits a value.
 func takes(ctx context.Context, api service, node int) bool {
 	ctx, cancel := context.WithTimeout(ctx, calmPatience)
 	defer cancel()
-	return api.put(ctx, node, newValue()) == nil
+	return api.put(ctx, node, newValue(usualSize)) == nil
 }
 
 // load submits values from the warm-up before began until the row's length after it, and waits for their receipts.
 func (r row) load(ctx context.Context, c *client, began time.Time) (samples []sample) {
 	var mu sync.Mutex
 	submit := func(due time.Duration) {
-		answered := c.submit(ctx, newValue())
+		answered := c.submit(ctx, newValue(r.size))
 		s := sample{due: due, done: min(time.Since(began), r.length+grace), answered: answered}
 		mu.Lock()
 		defer mu.Unlock()
@@ -170,8 +270,8 @@ func (r row) load(ctx context.Context, c *client, began time.Time) (samples []sa
 			})
 		}
 	}
-	for i := range r.rate * int((warmUp+r.length)/time.Second) {
-		due := time.Duration(i)*time.Second/time.Duration(r.rate) - warmUp
+	for i := range r.rate * int((r.warmUp+r.length)/time.Second) {
+		due := time.Duration(i)*time.Second/time.Duration(r.rate) - r.warmUp
 		if !sleep(ctx, due-time.Since(began)) {
 			break
 		}
@@ -192,7 +292,7 @@ func (r row) disturb(ctx context.Context, c *cluster, api service, began time.Ti
 			c.line.delay.Store(int64(3 * r.delay))
 			return []time.Duration{at}, nil
 		}
-		next, ok := victim(ctx, api, len(c.nodes), frozen)
+		next, ok := victim(ctx, api, c.size, frozen)
 		if !ok {
 			break
 		}

@@ -16,7 +16,8 @@ type system struct {
 	name     string
 	program  string
 	version  string
-	nodes    int // as many as survive one fault
+	nodes    int  // as many as survive one fault
+	rotates  bool // its nodes propose in turn, so that a distant one holds up the others
 	settings map[string]string
 
 	// timeouts returns the settings of each choice of timeouts, for a delay between nodes. nil: there is no choice.
@@ -38,6 +39,7 @@ type service interface {
 // led is a service in which one node leads until it fails.
 type led interface {
 	leads(ctx context.Context, node int) bool
+	handOver(ctx context.Context, leader, successor int) error
 }
 
 func newSystems(names, programs, changes []string) ([]*system, error) {

@@ -73,7 +73,11 @@ func (p *plan) conditions() string {
 	if p.rounds == 1 {
 		text = "One round"
 	}
-	text += fmt.Sprintf(" of %g s, on %d cores (%s/%s, %s)", p.rows[0].length.Seconds(), runtime.NumCPU(), runtime.GOOS, runtime.GOARCH, runtime.Version())
+	text += fmt.Sprintf(" of %g s", p.rows[0].length.Seconds())
+	if p.warmUp > 0 {
+		text += fmt.Sprintf(" after %d s of warm-up", p.warmUp)
+	}
+	text += fmt.Sprintf(", on %d cores (%s/%s, %s)", runtime.NumCPU(), runtime.GOOS, runtime.GOARCH, runtime.Version())
 	if p.delay > 0 {
 		text += fmt.Sprintf(", with %s between nodes, one way", p.delay)
 	}
@@ -98,7 +102,11 @@ func (p *plan) table(all map[cell][]result, caveat string) table {
 		}
 	}
 	for _, s := range p.systems {
-		t.notes = append(t.notes, fmt.Sprintf("%s, %d nodes: %s.", strings.TrimSpace(s.name+" "+s.version), s.nodes, cmp.Or(list(s.settings), "its defaults")))
+		nodes := fmt.Sprint(s.nodes, " nodes")
+		if p.delay > 0 && s.nodes != distantNodes {
+			nodes += fmt.Sprintf(" (%d if one is distant)", distantNodes)
+		}
+		t.notes = append(t.notes, fmt.Sprintf("%s, %s: %s.", strings.TrimSpace(s.name+" "+s.version), nodes, cmp.Or(list(s.settings), "its defaults")))
 		for _, r := range p.rows {
 			for _, v := range p.variants(s, r) {
 				if note := fmt.Sprintf("%s: also %s.", v.name, list(v.timeouts)); v.timeouts != nil && !slices.Contains(t.notes, note) {

@@ -2,6 +2,7 @@ package main
 
 import (
 	"cmp"
+	"fmt"
 	"maps"
 	"slices"
 )
@@ -26,13 +27,20 @@ func (p *plan) variants(s *system, r row) (all []variant) {
 		return []variant{{system: s, name: s.name}}
 	}
 	choices := p.timeouts
-	if choices == nil && (r.fault == kill || r.fault == freeze || r.fault == cut) {
-		choices = []string{short, medium} // elsewhere they would fire only because a node is busy or a packet is late
-	}
+	switch {
+	case choices != nil:
+	case r.fault.stopsANode():
+		choices = []string{short, medium}
+	case r.layout == distant && s.rotates:
+		choices = []string{defaults, short}
+	} // elsewhere a timeout would fire only because a node is busy or a packet is late
 	usual := variant{system: s, name: s.name + ", default timeouts"}
 	for _, choice := range choices {
 		if timeouts, ok := s.timeouts(r.delay)[choice]; ok {
 			name := s.name + ", " + choice + " timeouts"
+			if r.delay != p.delay {
+				name += fmt.Sprintf(" for %d ms", r.delay.Milliseconds())
+			}
 			all = append(all, variant{s, name, timeouts})
 		} else if choice == defaults {
 			all = append(all, usual)
@@ -44,9 +52,12 @@ func (p *plan) variants(s *system, r row) (all []variant) {
 	return all
 }
 
-// tuned returns the system with the variant's timeouts among its settings.
-func (v variant) tuned() *system {
+// tuned returns the system with the variant's timeouts among its settings, and with the nodes of a row.
+func (v variant) tuned(r row) *system {
 	s := *v.system
+	if r.layout == distant {
+		s.nodes = distantNodes
+	}
 	s.settings = map[string]string{}
 	maps.Copy(s.settings, v.system.settings)
 	maps.Copy(s.settings, v.timeouts)
