@@ -29,6 +29,7 @@ type plan struct {
 	delay        time.Duration
 	line         *line // nil: loopback
 	doc, picture string
+	keep         bool
 }
 
 // errReported ends the program without a word, because its copy has said why.
@@ -77,6 +78,7 @@ func parse(args []string, help io.Writer) (*plan, error) {
 	f.DurationVar(&p.delay, "delay", 0, "delay all packets between nodes by this `time`, one way")
 	f.IntVar(&p.rounds, "rounds", 3, "runs of each system in each row; the table has their medians")
 	f.StringVar(&p.doc, "doc", "", "write the table between the marks in this Markdown `file`")
+	f.BoolVar(&p.keep, "keep", false, "with -doc, keep the table's lines for other rows and systems")
 	f.StringVar(&p.picture, "picture", "", "draw latency under the moving freeze into this SVG `file`")
 	f.Func("abad", "`path` of abad (default bin/abad); repeat it to compare builds", func(s string) error { programs = append(programs, s); return nil })
 	f.Func("set", "change a `setting`, like etcd.election-timeout=1000 or cometbft.consensus.timeout_propose=3s; may be repeated",
@@ -103,6 +105,8 @@ func parse(args []string, help io.Writer) (*plan, error) {
 	switch {
 	case f.NArg() > 0:
 		return nil, fmt.Errorf("unexpected argument %q", f.Arg(0))
+	case p.keep && p.doc == "":
+		return nil, errors.New("-keep needs -doc")
 	case p.rounds < 1:
 		return nil, errors.New("-rounds must be at least 1")
 	case *seconds < 1 || *seconds > maxSeconds:
@@ -145,7 +149,7 @@ func (p *plan) freezeRow() int {
 
 func (p *plan) run(ctx context.Context, out, progress io.Writer) error {
 	if p.doc != "" { // before the minutes of measuring
-		if _, _, err := p.readDoc(); err != nil {
+		if _, _, _, err := p.readDoc(); err != nil {
 			return err
 		}
 	}
@@ -162,12 +166,20 @@ func (p *plan) run(ctx context.Context, out, progress io.Writer) error {
 			return err
 		}
 	}
+	var t table
+	if p.keep {
+		var err error
+		if t, err = p.readTable(); err != nil {
+			return err
+		}
+	}
 	before := readUsage()
 	all, err := p.measure(ctx, progress)
 	if err != nil {
 		return err
 	}
-	text := p.table(all, crowded(before, readUsage())).String()
+	t.update(p.table(all, crowded(before, readUsage())))
+	text := t.String()
 	fmt.Fprint(out, text)
 	if p.doc != "" {
 		if err := p.writeDoc(text); err != nil {

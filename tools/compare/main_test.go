@@ -38,6 +38,7 @@ func TestWrongCommandLines(t *testing.T) {
 		"-rows 200,200/250B":          "twice",
 		"-warmup 0":                   "-warmup",
 		"-warmup 601":                 "-warmup",
+		"-keep":                       "needs -doc",
 		"-seconds 0":                  "-seconds",
 		"-seconds 601":                "-seconds",
 		"-rounds 0":                   "-rounds",
@@ -138,6 +139,49 @@ func TestOnlyMarkedLinesAreWritten(t *testing.T) {
 		got, _ := os.ReadFile(file)
 		if want == "" && (err == nil || string(got) != page) || want != "" && (err != nil || string(got) != want) {
 			t.Errorf("%q became %q: %v", page, got, err)
+		}
+	}
+}
+
+func TestOtherLinesAreKept(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "page.md")
+	results := map[cell][]result{
+		{0, "abad"}: {{p50: 4000, answered: 43.1}}, {0, "etcd, default timeouts"}: {{p50: 1214, answered: 100}},
+		{1, "abad"}: {{p50: 7, rate: 2500}}, {1, "etcd, default timeouts"}: {{p50: 2.5, rate: 3100}},
+	}
+	const caveat = ", while other programs had 11 % of the processors"
+	old := mustParse(t, "-rows 200,clients -systems abad,etcd").table(results, caveat).String()
+	keep := func(options, old string) (string, error) {
+		p := mustParse(t, "-keep -doc "+file+" "+options)
+		begin, end := p.marks()
+		if err := os.WriteFile(file, []byte(begin+old+end), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		kept, err := p.readTable()
+		if err != nil {
+			return "", err
+		}
+		kept.update(p.table(results, ""))
+		return kept.String(), nil
+	}
+	results[cell{0, "abad"}] = []result{{p50: 189, answered: 100}}
+	results[cell{0, "CometBFT, default timeouts"}] = []result{{p50: 500}}
+	results[cell{1, "CometBFT, default timeouts"}] = []result{{p50: 800}}
+	for options, whole := range map[string]string{
+		"-rows 200 -systems abad":                  "-rows 200,clients -systems abad,etcd",
+		"-rows 200,clients -systems abad,cometbft": "-rows 200,clients",
+	} {
+		want := mustParse(t, whole).table(results, caveat).String()
+		if got, err := keep(options, old); got != want {
+			t.Errorf("%s: %v\n%s\nwant\n%s", options, err, got, want)
+		}
+	}
+	if _, err := keep("-rows 200 -systems abad -seconds 4", old); err == nil {
+		t.Error("runs of different lengths were mixed")
+	}
+	for _, damage := range []string{"fast", "1 | 2"} {
+		if _, err := keep("-rows 200 -systems abad", strings.Replace(old, "43.1", damage, 1)); err == nil {
+			t.Errorf("%q was read as a figure", damage)
 		}
 	}
 }

@@ -5,21 +5,11 @@ import (
 	"fmt"
 	"maps"
 	"math"
-	"os"
 	"runtime"
 	"slices"
 	"strconv"
 	"strings"
 )
-
-// marks returns the lines around the table. A document can have one with a delay, and one without.
-func (p *plan) marks() (begin, end string) {
-	name := "compare"
-	if p.delay > 0 {
-		name = "compare -delay"
-	}
-	return "<!-- " + name + ": begin -->\n", "<!-- " + name + ": end -->"
-}
 
 type column struct {
 	name, unit   string
@@ -185,29 +175,4 @@ func thousands(n int) string {
 		return strconv.Itoa(n)
 	}
 	return fmt.Sprintf("%s,%03d", thousands(n/1000), n%1000)
-}
-
-// readDoc returns what stands before and after the marks.
-func (p *plan) readDoc() (before, after string, err error) {
-	file := p.doc
-	beginMark, endMark := p.marks()
-	text, err := os.ReadFile(file)
-	if err != nil {
-		return "", "", err
-	}
-	before, rest, _ := strings.Cut(string(text), beginMark)
-	_, after, ok := strings.Cut(rest, endMark)
-	if !ok {
-		return "", "", fmt.Errorf("%s has no lines %s and %s", file, strings.TrimSpace(beginMark), endMark)
-	}
-	return before, after, nil
-}
-
-func (p *plan) writeDoc(table string) error {
-	beginMark, endMark := p.marks()
-	before, after, err := p.readDoc()
-	if err != nil {
-		return err
-	}
-	return os.WriteFile(p.doc, []byte(before+beginMark+table+endMark+after), 0o644)
 }
