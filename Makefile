@@ -133,8 +133,8 @@ bench: build
 bench-full: build
 	bin/abad bench --suite full
 
-## compare: abad beside etcd and CometBFT, with 50 ms between nodes (needs Linux) and on loopback, for docs/performance.md:
-## half an hour of measuring. With COMPARE=OPTIONS it only prints; COMPARE=-help lists them.
+## compare: abad beside etcd and CometBFT, with 50 ms and packet loss between nodes (needs Linux) and on loopback, for
+## docs/performance.md: over half an hour. COMPARE=OPTIONS chooses rows and systems; COMPARE=-help lists the options.
 compare: build
 	$(GO) -C tools/compare build -o ../../bin/compare .
 ifdef COMPARE
