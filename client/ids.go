@@ -329,6 +329,9 @@ func (c *Client) report(ctx, attempt context.Context, query string) (report, err
 	}
 	on.remember(peer{c.URL(), s.Cluster})
 	if err := c.whole().bound.Load().check(s.Cluster); err != nil {
+		if on != nil { // it would stay with that node after the address has returned to this cluster
+			on.Close()
+		}
 		return report{}, err
 	}
 	const most = 1 << 40 // far more than an id has room for, and far from an overflow

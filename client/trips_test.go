@@ -4,9 +4,12 @@ import (
 	"context"
 	"crypto/ed25519"
 	"errors"
+	"net"
 	"net/http"
+	"net/http/httptest"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 
 	"abad/api"
@@ -148,5 +151,34 @@ func TestStatusProvesOnlyItsConnection(t *testing.T) {
 		if err := ask(t.Context()); !errors.Is(err, client.ErrOtherLog) || at.others.Load() > 0 {
 			t.Fatalf("the other cluster has got %d requests: %v", at.others.Load(), err)
 		}
+	}
+}
+
+// Behind a name or a balancer, a connection stays with its process after the address has gone back to the client's cluster.
+func TestConnectionToAnotherClusterIsDropped(t *testing.T) {
+	type nodeKey struct{}
+	log := apitest.New()
+	ours, theirs := newAddress(t, log, true), newAddress(t, otherCluster(), true)
+	var holder atomic.Pointer[address]
+	balancer := httptest.NewUnstartedServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		r.Context().Value(nodeKey{}).(*address).Config.Handler.ServeHTTP(w, r)
+	}))
+	balancer.Config.ConnContext = func(ctx context.Context, _ net.Conn) context.Context {
+		return context.WithValue(ctx, nodeKey{}, holder.Load())
+	}
+	holder.Store(theirs)
+	balancer.Start()
+	t.Cleanup(balancer.Close)
+	c := connect(t, client.Config{URL: balancer.URL})
+	c.Bind(log.Cluster())
+	if _, err := c.Status(t.Context()); !errors.Is(err, client.ErrOtherLog) {
+		t.Fatal(err)
+	}
+	holder.Store(ours)
+	if _, err := c.SubmitID(t.Context(), client.NewID(), []byte("x")); err != nil || theirs.others.Load() > 0 {
+		t.Errorf("the other cluster has got %d requests: %v", theirs.others.Load(), err)
+	}
+	if _, err := c.Status(t.Context()); err != nil {
+		t.Error(err)
 	}
 }
