@@ -5,6 +5,7 @@ import (
 	"io"
 	"net/http"
 	"net/netip"
+	"slices"
 	"time"
 )
 
@@ -62,4 +63,17 @@ func ReadEvents(r io.Reader, most int) (list []Event, err error) {
 func (c *Client) Straggles(node int) bool {
 	s := c.each[node].straggler.Load()
 	return s != nil && s.ctx.Err() == nil
+}
+
+// AwaitReports returns when no request for a status is under way.
+func (c *Client) AwaitReports() {
+	for {
+		changed := c.reports.changed.Next()
+		c.reports.mu.Lock()
+		open := slices.ContainsFunc(c.reports.nodes, func(r reporter) bool { return r.cancel != nil })
+		if c.reports.mu.Unlock(); !open {
+			return
+		}
+		<-changed
+	}
 }

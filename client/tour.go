@@ -60,7 +60,7 @@ type job struct {
 	need need
 	ask  func(ctx context.Context, node *Client) error // errEnough ends the tour
 
-	begun   *uint64                                       // statuses count from this [reports.mark] on; nil: from the start of the tour
+	begun   *uint64                                       // at the first stop, statuses count from this [reports.mark] on; nil: from the start of the tour
 	home    bool                                          // begin at [Config].URL, whose own view is the best answer
 	retried bool                                          // the caller starts another tour after an error that may pass
 	hasty   bool                                          // there are other nodes, so no address of this name is worth a long wait
@@ -80,7 +80,8 @@ func (c *Client) tour(ctx context.Context, j job) error {
 	if c.of != nil { // this is a stop of a tour
 		return c.spread(ctx, j)
 	}
-	t := trip{Client: c, job: j, since: c.reports.mark(), failures: make([]error, len(c.each)), slow: -1}
+	start := c.reports.mark()
+	t := trip{Client: c, job: j, since: start, failures: make([]error, len(c.each)), slow: -1}
 	if j.begun != nil {
 		t.since = *j.begun
 	}
@@ -102,6 +103,7 @@ func (c *Client) tour(ctx context.Context, j job) error {
 		if ctx.Err() != nil {
 			return context.Cause(ctx)
 		}
+		t.since = max(t.since, start) // whatever has happened to that node may have happened to others
 		if len(t.stops) == 0 && t.slow >= 0 && !s.patient && !j.hasty {
 			t.stops = append(t.stops, stop{node: t.slow, second: true, patient: true})
 		}

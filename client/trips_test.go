@@ -11,6 +11,7 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"abad/api"
 	"abad/client"
@@ -180,5 +181,28 @@ func TestConnectionToAnotherClusterIsDropped(t *testing.T) {
 	}
 	if _, err := c.Status(t.Context()); err != nil {
 		t.Error(err)
+	}
+}
+
+// When a node fails, others may have changed hands too. So a write that moves on does not rely on statuses from before the call.
+func TestWriteThatMovesOnAsksAgain(t *testing.T) {
+	ours := apitest.New()
+	var at []*address
+	var urls []string
+	for range 4 {
+		at = append(at, newAddress(t, ours, false))
+		urls = append(urls, at[len(at)-1].URL)
+	}
+	c := connect(t, client.Config{URL: urls[0], Others: urls[1:]})
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	defer cancel()
+	if _, err := c.Submit(ctx, []byte("x")); err != nil {
+		t.Fatal(err)
+	}
+	c.AwaitReports()
+	at[0].node.Store(new(http.Handler(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) }))))
+	at[1].serve(t, otherCluster())
+	if _, err := c.SubmitID(ctx, client.NewID(), []byte("y")); err != nil || at[1].others.Load() > 0 {
+		t.Errorf("the other cluster has got %d requests: %v", at[1].others.Load(), err)
 	}
 }
