@@ -163,6 +163,23 @@ class Nodes(Case):
         self.assertRaises(abad.Refused, self.client(other, ours[0]).submit, b"a")
         self.assertFalse(asked.is_set())
 
+    def balance(self, backends: list[str]) -> str:
+        """Returns an address whose new connections go to the last of the backends."""
+        self.enterContext(patch("socket.getaddrinfo", lambda *_, **__: [(socket.AF_INET, socket.SOCK_STREAM, 0, "", at())]))
+
+        def at() -> tuple[str, int]:
+            return "127.0.0.1", parse_address(backends[-1]).port
+
+        return backends[0]
+
+    def test_a_retry_gives_a_balancer_another_choice(self) -> None:
+        def unready(_: str) -> list[bytes]:
+            backends.append(self.serve(lambda _: answer({"block": 1, "id": ID})))
+            return error(503, "not_ready") if len(backends) == 2 else error(400, "asked_again")
+
+        backends = [self.serve(unready)]
+        self.assertEqual(self.client(self.balance(backends)).submit(b"a", id=ID).block, 1)
+
     def test_a_name_with_several_addresses(self) -> None:
         """The first refuses connections, the second values, and the third works."""
         closed = self.enterContext(socket.socket())

@@ -227,6 +227,8 @@ class Endpoint:
             if failure.status not in (404, 409, 422, 429) and self.has_choice():  # these say nothing against the node
                 self.move_on(connection.host)
                 reusable = False
+            if failure.status == 412 or failure.status >= 500:  # a balancer may send a new connection to another node
+                reusable = False
             raise
         finally:
             with self._lock:
