@@ -180,6 +180,16 @@ class Nodes(Case):
         backends = [self.serve(unready)]
         self.assertEqual(self.client(self.balance(backends)).submit(b"a", id=ID).block, 1)
 
+    def test_a_read_on_a_new_connection_checks_the_cluster(self) -> None:
+        """Nodes of 0.1.1 ignore the cluster in a request."""
+        backends = [self.serve(lambda _: answer(PAGE, headers="Connection: close\r\n"))]
+        client = self.client(self.balance(backends))
+        self.assertEqual(len(list(client.log())), 1)
+        backends.append(self.serve(lambda _: answer(PAGE), {**STATUS, "cluster": "cd" * 32}))
+        client._cluster.nodes[0].came -= 60
+        with self.assertRaisesRegex(abad.Error, "it is in cluster cdcdcdcd"):
+            list(client.log())
+
     def test_a_name_with_several_addresses(self) -> None:
         """The first refuses connections, the second values, and the third works."""
         closed = self.enterContext(socket.socket())

@@ -170,6 +170,7 @@ class Cluster:
             s = Answer.parse(read(response, MAX_STATUS))
             if not s.integer("nodes"):
                 raise malformed("it is not a node's status")
+        node.checked = True
         if not s.flag("ready"):
             node.move_on()
         if self.key and self.several and not self._id:  # the key tells which addresses are of the right cluster
@@ -287,9 +288,10 @@ class Cluster:
         return not isinstance(report, Report) or not report.ready or hangs or (writing and report.follower)
 
     def _settled(self) -> bool:
-        """Reports whether a read needs no new status: there is no other address to choose, and the request names the cluster."""
+        """Reports whether a read needs no new status: there is no other address to choose, and this one has not changed hands."""
         node, report = self.nodes[0], self.nodes[0].report
-        return not self.several and not node.has_choice() and isinstance(report, Report) and report.cluster == self._id
+        alone = not self.several and not node.has_choice()
+        return alone and isinstance(report, Report) and report.cluster == self._id and node.unchanged()
 
     def tour(self, call: Call, job: Callable[[Node], T], writing: bool = False) -> T:
         """Takes a job to one node after the other, in rounds, until one does it, enough refuse it, or the time is up."""

@@ -128,6 +128,7 @@ class Endpoint:
         self._idle: list[HTTPConnection] = []
         self._left: dict[str, float] = {}  # when the client last moved on from each IP address of the name
         self._ip = ""  # the one in use, if there are several
+        self.checked = False  # no connection is newer than the last status
 
     def describe(self, failure: Failure) -> str:
         """Returns a text that is safe in a log and on a terminal."""
@@ -144,6 +145,11 @@ class Endpoint:
     def has_choice(self) -> bool:
         """Reports whether the name has several IP addresses."""
         return bool(self._ip)
+
+    def unchanged(self) -> bool:
+        """Reports whether the next request can take a connection that is no newer than the last status."""
+        with self._lock:
+            return self.checked and any(idle.is_connected for idle in self._idle)
 
     def _connect(self, wait: float, deadline: float, spare: int) -> HTTPConnection:
         with self._lock:
@@ -168,7 +174,7 @@ class Endpoint:
             )
             try:
                 connection.connect()
-                self._ip = ip if len(ips) > 1 else ""
+                self._ip, self.checked = ip if len(ips) > 1 else "", False
                 return connection
             except (OSError, HTTPError) as error:
                 connection.close()
