@@ -5,6 +5,7 @@ import (
 	"net"
 	"net/netip"
 	"sync"
+	"syscall"
 	"time"
 
 	"github.com/quic-go/quic-go"
@@ -71,12 +72,15 @@ func (l *lossy) has(addr *net.UDPAddr) bool {
 	return l.addrs[addr.AddrPort()]
 }
 
-// wrap returns a socket that makes the copies. One that is no UDP socket stays as it is.
+// wrap returns a socket that makes the copies. Another kind of system socket stays as it is, because QUIC sets its options.
 func (l *lossy) wrap(c net.PacketConn) net.PacketConn {
-	if udp, ok := c.(socket); ok {
+	switch udp := c.(type) {
+	case socket:
 		return &twiceConn{udp, l}
+	case syscall.Conn:
+		return c
 	}
-	return c
+	return &twicePackets{c, l}
 }
 
 type twiceConn struct {
@@ -91,4 +95,18 @@ func (c *twiceConn) WriteMsgUDP(data, oob []byte, to *net.UDPAddr) (n, oobn int,
 		time.AfterFunc(copyAfter, func() { _, _, _ = c.socket.WriteMsgUDP(data, oob, to) }) // it is only a copy
 	}
 	return c.socket.WriteMsgUDP(data, oob, to)
+}
+
+// twicePackets is twiceConn for a socket in memory.
+type twicePackets struct {
+	net.PacketConn
+	lossy *lossy
+}
+
+func (c *twicePackets) WriteTo(data []byte, to net.Addr) (int, error) {
+	if udp, ok := to.(*net.UDPAddr); ok && c.lossy.has(udp) {
+		data := bytes.Clone(data)
+		time.AfterFunc(copyAfter, func() { _, _ = c.PacketConn.WriteTo(data, to) }) // it is only a copy
+	}
+	return c.PacketConn.WriteTo(data, to)
 }

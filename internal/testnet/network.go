@@ -3,6 +3,7 @@ package testnet
 import (
 	"bytes"
 	"context"
+	"math/rand/v2"
 	stdnet "net"
 	"net/netip"
 	"os"
@@ -24,6 +25,10 @@ type Network struct {
 	hosts map[netip.AddrPort]*host
 	nodes []*host
 	cut   func(from, to int) bool // whether packets between these nodes are lost; nil: none are
+
+	loss   float64
+	jitter time.Duration
+	dice   *rand.Rand
 }
 
 // Absence is a way of being away.
@@ -42,6 +47,8 @@ type host struct {
 	away   Absence
 	socket *socket
 	held   []packet // to it and from it, while it is frozen
+	uplink *Bottleneck
+	last   map[*host]time.Time // when its newest packet arrives, by receiver
 }
 
 type packet struct {
@@ -52,12 +59,20 @@ type packet struct {
 
 // NewNetwork connects these peers. It must be called in a [Bubble].
 func NewNetwork(peers []net.Peer, delay time.Duration) *Network {
-	s := &Network{delay: func(_, _ int) time.Duration { return delay }, hosts: map[netip.AddrPort]*host{}}
-	for i, p := range peers {
-		h := &host{node: i, addr: netip.MustParseAddrPort(p.Addr)}
-		s.hosts[h.addr], s.nodes = h, append(s.nodes, h)
+	s := &Network{delay: func(_, _ int) time.Duration { return delay }, hosts: map[netip.AddrPort]*host{}, dice: rand.New(rand.NewPCG(1, 1))}
+	for _, p := range peers {
+		s.Add(p.Addr)
 	}
 	return s
+}
+
+// Add connects another host, and returns its number.
+func (s *Network) Add(addr string) int {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	h := &host{node: len(s.nodes), addr: netip.MustParseAddrPort(addr), last: map[*host]time.Time{}}
+	s.hosts[h.addr], s.nodes = h, append(s.nodes, h)
+	return h.node
 }
 
 // Listen opens a socket at a node's address.
@@ -106,7 +121,9 @@ func (s *Network) forward(p packet) {
 		at.held = append(at.held, p)
 	case at.away == CutOff || p.to.socket == nil || s.cut != nil && s.cut(p.from.node, p.to.node):
 	case p.due.IsZero():
-		p.due = time.Now().Add(s.delay(p.from.node, p.to.node))
+		if p.due = s.arrival(p); p.due.IsZero() {
+			return
+		}
 		fallthrough
 	default:
 		queue := p.to.socket.queue
