@@ -162,7 +162,7 @@ func AskRoster(ctx context.Context, conf Config, peer bft.ID) ([]byte, error) {
 		return nil, err
 	}
 	who.name = rosterName
-	conn, err := quic.DialAddr(ctx, conf.Peers[peer].Addr, who.dialing(peer), quicConfig(conf.Timing))
+	conn, err := quic.DialAddr(ctx, conf.Peers[peer].Addr, who.dialing(peer), quicConfig(conf.Timing, len(conf.Peers)))
 	if err != nil {
 		return nil, err // not [ErrStranger]: up to here, anybody on the way can refuse in the peer's name
 	}

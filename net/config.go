@@ -38,6 +38,9 @@ type Config struct {
 	// NoDuplicates keeps lossy links from sending their packets twice, which congestion control does
 	// not count (against RFC 9002, section 7). Default: false.
 	NoDuplicates bool
+	// NoWindowFloor lets every lost packet shrink the congestion window, as in RFC 9002, section 7. Otherwise
+	// only losses that show a full path do. Default: false.
+	NoWindowFloor bool
 
 	// OnPush handles one push. It runs in its own goroutine, at most 4 times at once
 	// per peer. It can read size bytes from body. While it does not read, the peer

@@ -129,7 +129,7 @@ func (t *Transport) dial(ctx context.Context, tr *quic.Transport, p *peer, attem
 		first = 0
 	}
 	trying, stop := t.watchDial(ctx, tr, p, first)
-	conn, err := tr.Dial(trying, addr, t.who.dialing(p.id), quicConfig(t.conf.Timing))
+	conn, err := tr.Dial(trying, addr, t.who.dialing(p.id), quicConfig(t.conf.Timing, len(t.conf.Peers)))
 	stop()
 	if errors.Is(err, errPinged) {
 		return err
@@ -261,7 +261,7 @@ func Probe(ctx context.Context, conf Config, peer bft.ID) (time.Duration, error)
 	began, ends := time.Now(), make(chan error, len(all))
 	for _, addr := range all {
 		dials.Go(func() {
-			conn, err := quic.DialAddr(ctx, addr.String(), who.dialing(peer), quicConfig(conf.Timing))
+			conn, err := quic.DialAddr(ctx, addr.String(), who.dialing(peer), quicConfig(conf.Timing, len(conf.Peers)))
 			if ends <- probeError(err); err == nil {
 				closeWith(conn, errShutdown)
 			}

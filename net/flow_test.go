@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"sync"
+	"sync/atomic"
 	"testing"
 
 	"abad/bft"
@@ -108,7 +109,7 @@ func TestBlockedPushesBlockNothingElse(t *testing.T) {
 	b.linksUp(t, 1)
 	// Once a push has filled its window, its sender begins the next one.
 	body := make([]byte, streamWindow-6)
-	const pushes = pushStreams + 8
+	const pushes = maxPushStreams + 8
 	for range pushes {
 		a.Push(0, nil, func() ([]byte, error) { return body, nil })
 		b.Push(1, nil, func() ([]byte, error) { return body, nil })
@@ -119,7 +120,7 @@ func TestBlockedPushesBlockNothingElse(t *testing.T) {
 	for _, node := range []*testNode{a, b} {
 		link := node.peers[1-node.conf.Self].current()
 		eventually(t, "all pushes have used up their windows", func() bool {
-			return link.conn.ConnectionStats().BytesReceived > pushStreams*streamWindow // plus the overhead of QUIC
+			return link.conn.ConnectionStats().BytesReceived > maxPushStreams*streamWindow // plus the overhead of QUIC
 		})
 	}
 	// Far more than one window of frames and answers, in both directions.
@@ -174,7 +175,7 @@ func TestHandlersAreBounded(t *testing.T) {
 		stream.Write(data)
 		stream.Close()
 	}
-	for range pushStreams + more {
+	for range maxPushStreams + more {
 		opening.Go(func() {
 			s, err := r.conn.OpenUniStreamSync(t.Context())
 			open(s, err, []byte{0, 0, 0, 0, 0, 1, 'x'})
@@ -202,6 +203,53 @@ func TestHandlersAreBounded(t *testing.T) {
 	close(release)
 	opening.Wait()
 	eventually(t, "the others had their turn", func() bool {
-		return pushes.add(0) == pushStreams+more && requests.add(0) == requestStreams+more
+		return pushes.add(0) == maxPushStreams+more && requests.add(0) == requestStreams+more
 	})
+}
+
+// The bounds of docs/security.md.
+func TestUnreadBytesOfFaultyPeers(t *testing.T) {
+	for nodes := 2; nodes <= 32; nodes++ {
+		each, faulty := connectionWindow(nodes), uint64(nodes-1)/3
+		if each > 47<<20 || nodes >= 23 && each > 16<<20 || faulty*each > 160<<20 {
+			t.Errorf("with %d nodes, a peer can have %d unread bytes", nodes, each)
+		}
+	}
+}
+
+// In a cluster of 32, a peer that reads no push gets what its windows allow. The sender loads no more than it can send, and
+// hears of each push once.
+func TestPushesToAPeerThatNeverReads(t *testing.T) {
+	tier.Slow(t)
+	const nodes = 32
+	c := newCluster(t, nodes, func(conf *Config) {
+		conf.OnPush = func(ctx context.Context, _ bft.ID, _ []byte, _ int64, _ io.Reader) error {
+			<-ctx.Done()
+			return ctx.Err()
+		}
+	})
+	deaf, sender := c.start(0), c.start(1)
+	sender.linksUp(t, 1)
+	var loaded, queued, sent, dropped atomic.Int64
+	body := func() ([]byte, error) { loaded.Add(1); return make([]byte, 1<<20), nil }
+	done := func(err error) {
+		if err == nil {
+			sent.Add(1)
+		} else {
+			dropped.Add(1)
+		}
+	}
+	for range 200 {
+		if sender.PushThen(0, nil, body, done) {
+			queued.Add(1)
+		}
+	}
+	streams := int64(pushStreams(nodes))
+	eventually(t, "all streams are full", func() bool { return sent.Load() >= streams })
+	c.deliver(1, 100)
+	if got := deaf.Stats().Peers[1].Wire.BytesIn; got > 16<<20 || loaded.Load() != streams {
+		t.Errorf("%d bytes have arrived, and %d bodies were loaded", got, loaded.Load())
+	}
+	deaf.stop()
+	eventually(t, "all pushes have ended", func() bool { return sent.Load() == streams && dropped.Load() == queued.Load()-streams })
 }

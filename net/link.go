@@ -64,6 +64,7 @@ type link struct {
 	room   *semaphore.Weighted // for answers, in bytes
 	since  time.Time
 	pause  *pause
+	window *window
 
 	quiet     atomic.Bool
 	quietAt   atomic.Int64  // when quiet last changed, counted from since
@@ -96,6 +97,7 @@ func (t *Transport) newLink(p *peer, conn *quic.Conn, ctrl *quic.Stream) *link {
 		room:   semaphore.NewWeighted(maxAnswers),
 		since:  time.Now(),
 		pause:  newPause(time.Now(), t.conf.Timing.Silence),
+		window: newWindow(conn, &t.conf),
 		done:   make(chan struct{}),
 
 		wrote: make(chan struct{}, 1), stirred: make(chan struct{}, 1), poke: make(chan struct{}, 1),
@@ -225,7 +227,8 @@ func (l *link) detach() {
 	// Push holds the lock when it adds something, so no more pushes can follow.
 	for {
 		select {
-		case <-l.pushes:
+		case unsent := <-l.pushes:
+			unsent.done(ErrDown)
 			l.peer.count.push.dropped.Add(1)
 		default:
 			return
@@ -338,7 +341,7 @@ func (l *link) writeFrames() error {
 		}
 		buf = appendMessages(buf[:0], at, taken)
 		l.peer.count.control.countOut(len(buf), len(taken))
-		if _, err := l.ctrl.Write(buf); err != nil {
+		if _, err := l.window.write(l.ctrl, buf); err != nil {
 			return err
 		}
 		clear(taken) // so that released messages can be freed

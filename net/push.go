@@ -23,6 +23,7 @@ const MaxHead = 1 << 10
 type push struct {
 	head []byte
 	body func() ([]byte, error)
+	done func(error)
 }
 
 // Push queues a push to a peer. It returns false if the peer is down or its queue is
@@ -30,6 +31,12 @@ type push struct {
 // body is called in another goroutine when the push is sent. If it returns an error,
 // the push is dropped. The bytes that it returns must not change.
 func (t *Transport) Push(to bft.ID, head []byte, body func() ([]byte, error)) bool {
+	return t.PushThen(to, head, body, func(error) {})
+}
+
+// PushThen is [Transport.Push]. If it returns true, done is called once in another goroutine: with nil when the
+// last byte is about to leave, or with the reason why the push was dropped. done must be fast.
+func (t *Transport) PushThen(to bft.ID, head []byte, body func() ([]byte, error), done func(error)) bool {
 	if len(head) > MaxHead {
 		panic(fmt.Sprintf("net: internal error: push with a head of %d bytes, limit %d", len(head), MaxHead))
 	}
@@ -38,7 +45,7 @@ func (t *Transport) Push(to bft.ID, head []byte, body func() ([]byte, error)) bo
 	defer p.mu.Unlock()
 	if p.link != nil {
 		select {
-		case p.link.pushes <- push{head, body}:
+		case p.link.pushes <- push{head, body, done}:
 			return true
 		default:
 		}
@@ -55,7 +62,8 @@ func (l *link) sendPushes() error {
 		case <-ctx.Done():
 			return ctx.Err()
 		case next := <-l.pushes:
-			if err := l.sendPush(ctx, next); err != nil {
+			err := l.sendPush(ctx, next)
+			if next.done(err); err != nil {
 				l.peer.count.push.dropped.Add(1)
 				l.log.Debug("push not sent", "peer", int(l.peer.id), "err", err)
 			}

@@ -49,7 +49,7 @@ func (c *testCluster) rawDialFor(name string, id bft.ID, key ed25519.PrivateKey)
 	defer cancel()
 	timing := c.config(0).withDefaults().Timing
 	timing.Handshake = patience // the test may be about the node's own timeout
-	settings := quicConfig(timing)
+	settings := quicConfig(timing, len(c.peers))
 	settings.EnableDatagrams, settings.DisablePathMTUDiscovery = !c.older, c.older
 	conn, err := tr.Dial(ctx, addr, who.dialing(id), settings)
 	if err != nil {

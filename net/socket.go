@@ -83,30 +83,23 @@ func (t *Transport) checkBuffers(socket net.PacketConn) {
 //
 // A receive window is the amount of data that a peer can send before it is read. So it
 // limits the memory that a peer can use without our consent. It also limits the data
-// per round trip. A batch of the usual size fits into the initial window of a stream,
-// so it takes one round trip. With forty streams this gives 35 MB/s at 300 ms. The
-// congestion window of quic-go allows about 45 MB/s (10,000 packets), and the
-// connection window 56 MB/s. The window of a stream grows while the stream is read, so
-// a larger batch needs few round trips.
+// per round trip. A batch of the usual size, up to 1 MiB, fits into the window of a stream,
+// so it takes one round trip.
 //
 // All streams share the connection window. Unread streams must not use it up, because
 // that would stop the votes. At most this much can stay unread:
 //
-//	pushes that OnPush does not read    pushStreams * streamWindow  =  11 MiB
-//	frames that wait for the driver     1 * maxStreamWindow         =   1 MiB
+//	pushes that OnPush does not read    pushStreams * streamWindow  =  9 to 33 MiB
+//	frames that wait for the driver     1 * streamWindow            =   1 MiB
 //	requests                            requestStreams * maxRequest =   2 MiB
 //
-// That is 14 of 16 MiB. Answers do not count, because a node reads the answers to its
-// requests, or cancels them. The growth of windows does not count either: it happens
-// only while a stream is read, and OnPush reads a push to its end once it has begun.
+// Answers do not count, because a node reads or cancels them. quic-go renews the connection
+// window only when a quarter of it was read, so pushes and frames get three quarters.
 const (
-	streamWindow     = 272 << 10
-	maxStreamWindow  = 1 << 20
-	connectionWindow = 16 << 20
+	streamWindow = 1040 << 10
 
-	// pushStreams is the number of pushes that can be on their way. A stream can be
-	// used again one round trip after its push was handled.
-	pushStreams = 40
+	// All peers share allPushStreams, so that a node of a large cluster holds less for each.
+	allPushStreams, minPushStreams, maxPushStreams = 200, 9, 32
 	// pushHandlers is the number of pushes that are handled at once, and also the
 	// number that are sent at once. It is enough to hide the time for loading or
 	// storing a body. Each push has one body in memory.
@@ -117,12 +110,18 @@ const (
 	requestStreams = 32
 	// ownRequests is the number of requests that a node has open at once. It leaves a stream for a probe.
 	ownRequests = requestStreams - 1
-
-	unreadAtMost = pushStreams*streamWindow + maxStreamWindow + requestStreams*maxRequest
 )
 
-// The rest is for answers. This line does not compile if there is not enough.
-const _ = uint(connectionWindow - unreadAtMost - 2*maxStreamWindow)
+// pushStreams returns the number of a peer's pushes that can be on their way. A stream can be
+// used again one round trip after its push was handled.
+func pushStreams(nodes int) int {
+	return min(max(allPushStreams/max(nodes-1, 1), minPushStreams), maxPushStreams)
+}
+
+// connectionWindow returns the most bytes of one peer that a node holds unread.
+func connectionWindow(nodes int) uint64 {
+	return uint64(pushStreams(nodes)+1)*streamWindow*4/3 + requestStreams*maxRequest
+}
 
 // Urgencies (RFC 9218). Streams with a lower number are sent first. Votes are small,
 // and every node waits for them. A batch that was requested delays a vote. No node
@@ -138,17 +137,17 @@ const (
 // with a stateless reset. So a node notices within KeepAlive that its peer has restarted.
 const connectionIDLength = 14
 
-func quicConfig(t Timing) *quic.Config {
+func quicConfig(t Timing, nodes int) *quic.Config {
 	return &quic.Config{
 		Versions:                       []quic.Version{quic.Version1},
 		HandshakeIdleTimeout:           t.Handshake,
 		MaxIdleTimeout:                 t.IdleTimeout,
 		InitialStreamReceiveWindow:     streamWindow,
-		MaxStreamReceiveWindow:         maxStreamWindow,
-		InitialConnectionReceiveWindow: connectionWindow,
-		MaxConnectionReceiveWindow:     connectionWindow,
+		MaxStreamReceiveWindow:         streamWindow,
+		InitialConnectionReceiveWindow: connectionWindow(nodes),
+		MaxConnectionReceiveWindow:     connectionWindow(nodes),
 		MaxIncomingStreams:             requestStreams + 1, // one of them is the control stream
-		MaxIncomingUniStreams:          pushStreams,
+		MaxIncomingUniStreams:          int64(pushStreams(nodes)),
 		RequireStreamCreditRelease:     true, // a stream counts until this node has finished with it
 		InitialPacketSize:              smallPacket,
 		EnableDatagrams:                true,  // only for packetSize; quic-go keeps 128 of a peer's datagrams, and drops the others

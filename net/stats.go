@@ -25,6 +25,7 @@ type PeerStats struct {
 	Addr       string    // remote address of the current link
 	RTT        time.Duration
 	Window     uint64    // congestion window of the current link: the maximum number of bytes in flight
+	Floor      uint64    // random loss does not shrink Window below this; 0: it has no floor, see [Config].NoWindowFloor
 	PacketSize int       // of this node's full packets on the current link, without UDP and IP; 0: unknown
 	Links      uint64    // number of links so far, which is one more than reconnects
 	LastError  string    // the reason for the last failure
@@ -110,6 +111,7 @@ func (p *peer) stats() PeerStats {
 		s.Addr = l.conn.RemoteAddr().String()
 		quic := l.conn.ConnectionStats()
 		s.RTT, s.Window = quic.SmoothedRTT, quic.CongestionWindow
+		s.Floor = uint64(l.window.least.Load())
 		s.PacketSize = packetSize(l.conn)
 		s.PushQueue = len(l.pushes)
 	}

@@ -45,6 +45,8 @@ retainHeaders: 0
 peers:
   # Disable the duplicate packets that lossy peer connections send outside congestion control.
   noDuplicates: false
+  # Slow down for every lost packet, as standard QUIC does, and not only for congestion.
+  noWindowFloor: false
 
 # A read-only follower, in the pod RELEASE-follower-0. It needs api.tlsSecret, and the Secret
 # RELEASE-follower. Image, log, resources and placement are the same as for the nodes.

@@ -42,6 +42,8 @@ type Config struct {
 type Peers struct {
 	// NoDuplicates keeps lossy connections from sending their packets twice. Default: false.
 	NoDuplicates bool `toml:"no_duplicates"`
+	// NoWindowFloor lets every lost packet shrink the congestion window. Default: false.
+	NoWindowFloor bool `toml:"no_window_floor"`
 }
 
 // Store configures what the node keeps.
@@ -259,6 +261,10 @@ api = %[3]q
 # A lightly loaded peer connection that loses packets sends every packet twice, outside
 # congestion control. Set this to true to disable the duplicates. Default: false.
 # no_duplicates = false
+
+# A peer connection slows down only for packet loss that indicates congestion. Set this to true
+# to slow down for every loss, as standard QUIC does. Default: false.
+# no_window_floor = false
 
 [access]
 # Serve HTTPS and require tokens. The certificate is signed by the node's key, so clients

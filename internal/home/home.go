@@ -97,7 +97,7 @@ func (h *Home) Data() string { return filepath.Join(h.Dir, DataDir) }
 func (h *Home) Links() net.Config {
 	conf := net.Config{
 		Self: h.Self, Key: h.NodeKey, Cluster: h.Roster.Cluster, Ended: h.Roster.Ended, Rules: h.Roster.Rules,
-		Window: uint64(h.Roster.Window), Listen: h.Config.Listen, NoDuplicates: h.Config.Peers.NoDuplicates,
+		Window: uint64(h.Roster.Window), Listen: h.Config.Listen, NoDuplicates: h.Config.Peers.NoDuplicates, NoWindowFloor: h.Config.Peers.NoWindowFloor,
 	}
 	for _, n := range h.Roster.Nodes {
 		conf.Peers = append(conf.Peers, net.Peer{Key: n.Key, Addr: n.Addr})

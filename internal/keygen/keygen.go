@@ -78,8 +78,8 @@ type Config struct {
 	// Changed gets the state of all members whenever it has changed. Default: nil.
 	Changed func([]Member)
 	Log     *slog.Logger // nil: discard
-	// NoDuplicates is that of [net.Config].
-	NoDuplicates bool
+	// NoDuplicates and NoWindowFloor are those of [net.Config].
+	NoDuplicates, NoWindowFloor bool
 	// Wrap wraps the UDP socket, for tests.
 	Wrap func(stdnet.PacketConn) stdnet.PacketConn
 
@@ -136,7 +136,7 @@ func (p *participant) takePart(ctx context.Context, calls []call) (err error) {
 	conf := p.conf
 	p.transport, err = net.New(net.Config{
 		Self: conf.Self, Key: conf.Key, Peers: conf.Peers, Cluster: conf.Cluster, Rules: conf.Rules,
-		Listen: conf.Listen, Wrap: conf.Wrap, NoDuplicates: conf.NoDuplicates, Log: conf.Log, Name: conf.Name, Beside: conf.Beside,
+		Listen: conf.Listen, Wrap: conf.Wrap, NoDuplicates: conf.NoDuplicates, NoWindowFloor: conf.NoWindowFloor, Log: conf.Log, Name: conf.Name, Beside: conf.Beside,
 	})
 	if err == nil {
 		err = p.replay(calls)

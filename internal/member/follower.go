@@ -178,6 +178,7 @@ func warnOfNodeSettings(log *slog.Logger, c home.Config) {
 	}{
 		{"listen", "a follower has no peer connections", c.Listen != ""},
 		{"peers.no_duplicates", "a follower has no peer connections", c.Peers.NoDuplicates},
+		{"peers.no_window_floor", "a follower has no peer connections", c.Peers.NoWindowFloor},
 		{"limits.max_value", noValues, c.Limits.MaxValue != 0},
 		{"limits.batch_target", noValues, c.Limits.BatchTarget != 0},
 		{"limits.backlog", noValues, c.Limits.Backlog != 0},

@@ -121,7 +121,7 @@ func nodeConfig(h *home.Home) node.Config {
 		First:   h.First,
 		Scrub:   time.Duration(h.Config.Store.Scrub),
 		Retain:  retention(h.Config.Store), PruneAnyway: h.Config.Store.PruneAnyway,
-		NoDuplicates: h.Config.Peers.NoDuplicates,
+		NoDuplicates: h.Config.Peers.NoDuplicates, NoWindowFloor: h.Config.Peers.NoWindowFloor,
 		Limits: mempool.Limits{
 			MaxValue:    h.Config.Limits.MaxValue,
 			BatchTarget: h.Config.Limits.BatchTarget,

@@ -176,7 +176,8 @@ func (l *life) keygen(what, hint string) (keygen.Config, *progress, error) {
 func keygenConfig(f *home.Founding, p *progress) (keygen.Config, error) {
 	conf := keygen.Config{
 		Self: f.Self, Key: f.NodeKey, Peers: peersOf(f.Members), Cluster: f.Cluster, Rules: f.Rules,
-		Listen: f.Config.Listen, NoDuplicates: f.Config.Peers.NoDuplicates, Dir: f.Journal(), Log: home.Names(f.Members).Logger(p.log), Changed: p.update,
+		Listen: f.Config.Listen, NoDuplicates: f.Config.Peers.NoDuplicates, NoWindowFloor: f.Config.Peers.NoWindowFloor,
+		Dir: f.Journal(), Log: home.Names(f.Members).Logger(p.log), Changed: p.update,
 	}
 	if f.KeepKey {
 		conf.Keep = new(dkg.Keep)

@@ -15,6 +15,7 @@ var (
 	peerUp      = gauge("peer_up", "1 if this node is connected to the peer; otherwise 0.", "peer")
 	roundTrip   = gauge("peer_round_trip_seconds", "Smoothed round-trip time to a peer in seconds; 0 while disconnected.", "peer")
 	window      = gauge("peer_congestion_window_bytes", "QUIC congestion window: the maximum number of bytes in flight to a peer; 0 while disconnected. Divide by the round-trip time for the connection's throughput.", "peer")
+	windowFloor = gauge("peer_congestion_window_floor_bytes", "The size below which random packet loss does not shrink that window. 0 if there is no floor: while disconnected, on a round trip under 5 ms, with peers.no_window_floor, or in a program built with another version of quic-go.", "peer")
 	packetSize  = gauge("peer_packet_size_bytes", "Size of a full packet to a peer in bytes, excluding UDP and IP headers; 0 while disconnected, or if it cannot be determined with the peer's release.", "peer")
 	linksMade   = counter("peer_links_total", "Connections established with a peer.", "peer")
 	framesOut   = counter("peer_sent_frames_total", "Frames sent to a peer, by kind: control (votes), push (batches) or request.", "peer", "kind")
@@ -44,6 +45,7 @@ func (s scrape) link(peer string, p net.PeerStats) {
 	s.put(peerUp, truth(p.Up), peer)
 	s.put(roundTrip, p.RTT.Seconds(), peer)
 	s.put(window, float64(p.Window), peer)
+	s.put(windowFloor, float64(p.Floor), peer)
 	s.put(packetSize, float64(p.PacketSize), peer)
 	s.putCount(linksMade, p.Links, peer)
 	for _, t := range []struct {

@@ -64,8 +64,8 @@ type Config struct {
 	Limits    mempool.Limits
 	Observers Observers
 	Log       *slog.Logger
-	// NoDuplicates is that of [net.Config].
-	NoDuplicates bool
+	// NoDuplicates and NoWindowFloor are those of [net.Config].
+	NoDuplicates, NoWindowFloor bool
 	// Wrap wraps the UDP socket of QUIC, for tests with delay and loss.
 	Wrap func(stdnet.PacketConn) stdnet.PacketConn
 

@@ -166,7 +166,7 @@ func (n *Node) linking() net.Config {
 	c := n.config
 	conf := net.Config{
 		Self: c.Self, Key: c.NodeKey, Peers: c.Peers, Cluster: c.Cluster, Ended: c.Ended, Rules: c.Rules, Roster: c.Introduction,
-		Window: uint64(c.Epochs), Listen: c.Listen, Wrap: c.Wrap, NoDuplicates: c.NoDuplicates, Log: c.Log, Timing: c.hooks.timing,
+		Window: uint64(c.Epochs), Listen: c.Listen, Wrap: c.Wrap, NoDuplicates: c.NoDuplicates, NoWindowFloor: c.NoWindowFloor, Log: c.Log, Timing: c.hooks.timing,
 		OnPush: func(ctx context.Context, from bft.ID, head []byte, size int64, body io.Reader) error {
 			if why := n.Halted(); why != nil {
 				return why

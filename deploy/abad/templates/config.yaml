@@ -7,8 +7,13 @@ data:
   config.toml: |
     listen = ":7400"
     {{- include "abad.config" (dict "root" . "port" 7500 "tls" .Values.api.tlsSecret "retain" .Values.retain "headers" .Values.retainHeaders) | nindent 4 }}
-    {{- if (.Values.peers).noDuplicates }}
+    {{- if or (.Values.peers).noDuplicates (.Values.peers).noWindowFloor }}
 
     [peers]
+    {{- if .Values.peers.noDuplicates }}
     no_duplicates = true
+    {{- end }}
+    {{- if .Values.peers.noWindowFloor }}
+    no_window_floor = true
+    {{- end }}
     {{- end }}
