@@ -28,6 +28,7 @@
 //     this node last opened an epoch. Some time before, the driver lets this node follow a
 //     peer that has opened epoch e or a later one. So the fastest node sets the pace, within
 //     limits;
+//   - or two open epochs list batches that are in no block, under the same conditions, if the driver is eager ([MayOpen]);
 //   - or a silent node waits for block e ([Grow]), under the same conditions, and block e-1 is
 //     committed here;
 //   - or Amplify peers have opened epoch e or later ones, so one of them is correct.

@@ -98,6 +98,7 @@ type TimedOut struct{ Epoch uint64 }
 // rules allow.
 type MayOpen struct {
 	Follow bool // only if a peer has opened it
+	Eager  bool // also without a batch for it, while values keep coming
 }
 
 // Mute keeps this node out of all epochs up to Until. It neither votes nor counts votes
@@ -208,6 +209,7 @@ type Machine struct {
 	ahead     joining
 
 	leaders int      // how many peers must open the next epoch before this node does
+	eager   bool     // see [MayOpen]
 	opened  uint64   // the last epoch in which this node proposed
 	epochs  []*epoch // the epochs after certified, in order, of which anything is known
 	pool    pool
@@ -266,7 +268,7 @@ func (m *Machine) Input(in In) (Step, error) {
 	case Stalled:
 		m.relent(&s, in.Epoch)
 	case MayOpen:
-		m.leaders, m.pool.changed = 0, true
+		m.leaders, m.eager, m.pool.changed = 0, in.Eager, true
 		if in.Follow {
 			m.leaders = 1
 		}

@@ -22,7 +22,7 @@ func (m *Machine) open(s *Step) bool {
 		return false
 	}
 	peers := m.openers(next)
-	if peers < m.cfg.Quorum.Amplify() && (!checked || peers < m.leaders || !m.uncovered(next) && !m.endWaits() && !m.grows(next)) {
+	if peers < m.cfg.Quorum.Amplify() && (!checked || peers < m.leaders || !m.uncovered(next) && !m.endWaits() && !m.grows(next) && !m.steady(next)) {
 		m.pool.changed = false
 		return false
 	}
@@ -34,6 +34,25 @@ func (m *Machine) open(s *Step) bool {
 	m.call(s, ep, Entry{Kind: Propose, Header: h.Encode()})
 	m.rejectSuspects(s, ep)
 	return true
+}
+
+// steadyEpochs is how many open epochs with batches show that more will follow.
+const steadyEpochs = 2
+
+// steady reports whether values keep coming. A node without any then opens the next epoch too, because it would hear of it
+// a message delay late. Empty epochs do not count, so that ends by itself. Half of the window is left for epochs with batches.
+func (m *Machine) steady(next uint64) bool {
+	if !m.eager || next > m.height+uint64(m.cfg.Epochs)/2 {
+		return false
+	}
+	waits := func(d bft.Hash) bool { b := m.pool.held[d]; return b != nil && !b.shelved && !b.stale }
+	count := 0
+	for _, ep := range m.between(m.height+1, m.opened) {
+		if slices.ContainsFunc(ep.slots, func(sl slot) bool { return !sl.out() && slices.ContainsFunc(sl.header.Batches, waits) }) {
+			count++
+		}
+	}
+	return count >= steadyEpochs
 }
 
 // grows reports whether a silent node waits for an epoch.

@@ -29,6 +29,10 @@ const (
 	// epochTrips is the number of round trips in an epoch, which has four message
 	// delays.
 	epochTrips = 2
+	// eagerTrip is the round trip from which a message delay costs more than an empty epoch, see [Replica.eager].
+	eagerTrip = minRest / 2
+	// spareLoad leaves room for empty epochs, which can take half as much processor time again. It is averaged over loadEpochs.
+	spareLoad, loadEpochs = someLoad * 2 / 3, 64
 	// workParts says how much of an epoch's time processors can explain. Where they are the limit, a node's driver
 	// works or waits for them half of the time. Otherwise it is less than a fifth.
 	workParts = 3
@@ -57,8 +61,9 @@ type pacer struct {
 	trip  time.Duration // round trip to enough peers for a quorum
 	large bool          // the last batch of this node did not fit into a frame
 
-	values int     // in that batch
-	load   float64 // see [Replica.Load]
+	values    int     // in that batch
+	load      float64 // see [Replica.Load]
+	usualLoad float64 // its average
 
 	work    median        // how long the driver works for a block, with its waits for processors and disk
 	working time.Duration // the same since the last block
@@ -120,6 +125,7 @@ func (p *pacer) endRest(now time.Time) {
 // opened begins a rest.
 func (p *pacer) opened(now time.Time, rest time.Duration) {
 	p.began, p.follow, p.next = now, now.Add(rest/followPart), now.Add(rest)
+	p.usualLoad += (p.load - p.usualLoad) / loadEpochs
 }
 
 // over returns true once, after the end of a wait.

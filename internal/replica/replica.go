@@ -434,6 +434,16 @@ func (r *Replica) busy() time.Duration {
 	return r.pacer.busy()
 }
 
+// eager reports whether to open epochs before there are values for them. That saves a message delay, and costs processor time.
+// A node with clients would open most of these epochs anyway, so it gains less.
+func (r *Replica) eager() bool {
+	most := someLoad
+	if r.log.Height() < r.lateness.active[r.self] {
+		most = spareLoad
+	}
+	return r.trip >= eagerTrip && r.pacer.usualLoad < most
+}
+
 // endRest is called when this node has no more to say in an epoch. If no later one is open, the next header need
 // not wait: it shares the sync and the frames of the last votes, or the sync of the block.
 func (r *Replica) endRest(now time.Time, epoch uint64) {

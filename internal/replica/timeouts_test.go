@@ -309,7 +309,7 @@ func TestAShunnedNodeIsNeeded(t *testing.T) {
 		for _, r := range c.replicas {
 			c.must(r.Input(c.now, ledger.Link{Peer: 2, Up: !noticed}))
 		}
-		c.run(100, often, c.replicas)
+		c.run(120, often, c.replicas) // an overdue block holds up about 50 of them
 		if median, longest := c.median(0), slices.Max(c.took[0]); median > besideDead || longest > most {
 			t.Errorf("noticed %v: a batch takes %v, and %v at most", noticed, median, longest)
 		}

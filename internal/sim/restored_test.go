@@ -16,7 +16,7 @@ var notStored = []string{
 	"replica.Replica.peers", "replica.Replica.trip", "replica.Replica.silent", "replica.Replica.opened", "replica.Replica.last",
 	"replica.Replica.alone", "replica.Replica.furthest", "replica.Replica.packed", "replica.Replica.pacer", "replica.Replica.phase",
 	"replica.Replica.headers", "replica.Replica.timeouts", "replica.Replica.lateness", "replica.Replica.together", "replica.Replica.stragglers", "replica.Replica.signing",
-	"ledger.Machine.leaders", "ledger.pool.changed", "ledger.held.since", "ledger.shares.charges",
+	"ledger.Machine.leaders", "ledger.Machine.eager", "ledger.pool.changed", "ledger.held.since", "ledger.shares.charges",
 	// What is on its way out, or asked for again.
 	"replica.Replica.ready", "replica.Replica.synced", "replica.Replica.given", "replica.Replica.framed", "ledger.epoch.wanted",
 	// What peers and the driver say again.
