@@ -9,6 +9,7 @@ import (
 	"abad/api"
 	"abad/batch"
 	"abad/bft"
+	"abad/internal/node/mempool"
 	"abad/internal/node/peers"
 	"abad/internal/node/signer"
 	"abad/internal/pace"
@@ -22,7 +23,9 @@ func (n *Node) Topics() *topics.Service { return n.topics }
 
 // AppendEntries is [topics.Service.Append] at this node.
 func (n *Node) AppendEntries(ctx context.Context, entries []*topic.Signed) ([]api.TopicReceipt, error) {
-	enqueue := func(vs []batch.Value) (topics.Ticket, error) { return n.Mempool.Enqueue(time.Now(), vs...) }
+	enqueue := func(vs []batch.Value) (topics.Ticket, error) {
+		return mempool.Patiently(ctx, func() (*mempool.Ticket, error) { return n.Mempool.Enqueue(time.Now(), vs...) })
+	}
 	return n.topics.Append(ctx, entries, 0, topics.Log{NewID: n.Mempool.NewID, Enqueue: enqueue})
 }
 

@@ -160,6 +160,8 @@ func (s *Server) explain(err error) *problem {
 		return problemf(http.StatusRequestEntityTooLarge, "the value is too large")
 	case errors.As(err, &over):
 		return overBudget(over)
+	case errors.Is(err, mempool.ErrLinksFull):
+		return busy(linksFull)
 	case errors.Is(err, mempool.ErrBusy):
 		return busy("too many values are waiting on this node")
 	case errors.Is(err, mempool.ErrExpired): // the id is too old: Enqueue says so at once, or the ticket after a block has skipped the value

@@ -115,13 +115,13 @@ func (s *Server) appendEntries(w *reply, r *http.Request, parse func([]byte) (_ 
 	ctx, cancel := context.WithTimeout(r.Context(), wait)
 	defer cancel()
 	enqueue := func(vs []batch.Value) (topics.Ticket, error) {
-		ticket, err := s.budgets.enqueue(s.conf.Node, w.client, time.Now(), vs)
+		ticket, err := s.whenLinksHaveRoom(ctx, w, body.cost, func() (Ticket, error) { return s.budgets.enqueue(s.conf.Node, w.client, time.Now(), vs) })
 		w.taken = w.taken || err == nil
 		return ticket, err
 	}
 	receipts, err := t.Append(ctx, entries, after, topics.Log{NewID: s.conf.Node.NewID, Enqueue: enqueue})
 	switch {
-	case errors.Is(err, context.DeadlineExceeded) && r.Context().Err() == nil:
+	case errors.Is(err, context.DeadlineExceeded) && r.Context().Err() == nil && !errors.Is(err, mempool.ErrLinksFull):
 		return receipts, nil
 	case errors.Is(err, mempool.ErrExpired), errors.Is(err, mempool.ErrEarly): // the ids are this node's
 		return nil, fmt.Errorf("%w: %v", topics.ErrUnavailable, err)

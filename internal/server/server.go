@@ -60,6 +60,7 @@ type Server struct {
 	senders   senders
 
 	bodies *incomingBodies
+	held   *quota // bytes of those that wait for room on the links
 
 	reader  *logReader
 	origins *http.CrossOriginProtection
@@ -104,6 +105,7 @@ func New(conf Config) (*Server, error) {
 		waiting:   newQuota("waiting", 2*int64(conf.Limits.Waiting)),
 		watchers:  newQuota("watching", 2*int64(conf.Limits.Watching)),
 		bodies:    newIncomingBodies(2 * max(conf.Limits.Bodies, largestCost(maxValue))),
+		held:      newQuota("bodies", max(conf.Limits.Bodies, largestCost(maxValue))),
 		readers:   newQuota("readers", 2*int64(conf.Limits.Readers)),
 		followers: newQuota("followers", maxFollowers()),
 		others:    newQuota("requests", 2*int64(conf.Limits.Requests)),

@@ -1,6 +1,7 @@
 package server
 
 import (
+	"cmp"
 	"context"
 	"encoding/hex"
 	"errors"
@@ -65,7 +66,7 @@ func (s *Server) postValue(w *reply, r *http.Request) error {
 	}
 	reserved := s.waiting.reserve(w)
 	defer reserved.release()
-	sent, err := s.enqueue(w, r, reserved)
+	sent, err := s.enqueue(w, r, reserved, cmp.Or(wait, statusTimeout))
 	if err != nil {
 		return err
 	}
@@ -76,22 +77,23 @@ func (s *Server) postValue(w *reply, r *http.Request) error {
 	if wait == 0 {
 		return answerPending(w, r, sent.ticket, sent.id)
 	}
-	return s.answerReceipt(w, r, sent, wait)
+	return s.answerReceipt(w, r, sent, wait-sent.held)
 }
 
 // enqueued is a value that the node has, without its payload.
 type enqueued struct {
 	ticket Ticket
 	id     batch.ValueID
-	sealed *claim // nil: it is not
+	sealed *claim        // nil: it is not
+	held   time.Duration // for how long it has waited for room on the links
 }
 
 const manyWait = "too many submissions are waiting on this node"
 
 // enqueue reads the value, reserves room for a waiting submission and gives the value to the node.
 // Then the body is no longer needed, so a waiting submission holds no payload. While its body
-// arrives, a submission does not count as waiting.
-func (s *Server) enqueue(w *reply, r *http.Request, reserved *reservation) (sent enqueued, err error) {
+// arrives, a submission does not count as waiting. patience is how long it waits for room on the links.
+func (s *Server) enqueue(w *reply, r *http.Request, reserved *reservation, patience time.Duration) (sent enqueued, err error) {
 	name, err := headerID(r)
 	if err != nil {
 		return sent, err
@@ -129,9 +131,36 @@ func (s *Server) enqueue(w *reply, r *http.Request, reserved *reservation) (sent
 	if _, err := s.sealers.await(r.Context(), w.client, v); err != nil {
 		return sent, err
 	}
-	ticket, err := s.submit(r.Context(), w.client, came, own, v)
-	return enqueued{ticket, v.ID, claimOf(v)}, err
+	submit := func() (Ticket, error) { return s.submit(r.Context(), w.client, came, own, v) }
+	ticket, err := submit()
+	if errors.Is(err, mempool.ErrLinksFull) {
+		began := time.Now()
+		patient, cancel := context.WithTimeout(r.Context(), patience)
+		defer cancel()
+		ticket, err = s.whenLinksHaveRoom(patient, w, body.cost, submit)
+		sent.held = time.Since(began)
+	}
+	return enqueued{ticket, v.ID, claimOf(v), sent.held}, err
 }
+
+// whenLinksHaveRoom is [mempool.Patiently] for as long as the request has its right. Bodies that wait so have only half of
+// the room for bodies, because proposals and votes pass full links.
+func (s *Server) whenLinksHaveRoom(ctx context.Context, w *reply, body *incomingBody, submit func() (Ticket, error)) (Ticket, error) {
+	held := s.held.reserve(w)
+	defer held.release()
+	return mempool.Patiently(ctx, func() (Ticket, error) {
+		if err := w.body.lease.holds(); err != nil {
+			return nil, err
+		}
+		ticket, err := submit()
+		if errors.Is(err, mempool.ErrLinksFull) && held.n == 0 && !held.acquire(body.n) {
+			return nil, s.held.full(linksFull)
+		}
+		return ticket, err
+	})
+}
+
+const linksFull = "this node's connections to its peers are saturated"
 
 func headerID(r *http.Request) (*batch.ValueID, error) {
 	given := r.Header[api.IDHeader]

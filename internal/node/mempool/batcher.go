@@ -47,6 +47,7 @@ type batcher struct {
 	packBy  time.Time     // the open batch is packed then at the latest, unless an epoch is opened before
 	maxWait time.Duration // the longest that a value waits for an epoch
 	share   share
+	uplink  uplink
 	stopped bool
 
 	submissions map[Outcome]uint64
@@ -70,11 +71,13 @@ type ownBatch struct {
 	reofferAfter time.Duration // see overdue
 	given        bft.IDSet     // peers that got the batch over their current links
 	leftOut      bool          // see onlyFramed
+	pushes       *pushes       // set at its launch; apart, so that queued pushes do not keep the data in memory
+	largest      int64         // of its values, in bytes
 }
 
 func (b *ownBatch) add(v batch.Value, came time.Time) {
 	b.builder.Add(v)
-	b.submitted = append(b.submitted, came)
+	b.submitted, b.largest = append(b.submitted, came), max(b.largest, sizeInBatch(v))
 	if seal.Is(v.Payload) {
 		b.sealed++
 	}
@@ -115,6 +118,9 @@ func (b *batcher) submit(came time.Time, vs []batch.Value, record bool) (*Ticket
 	if err == nil {
 		b.submissions[OutcomeAccepted] += uint64(t.count)
 		return t, nil
+	}
+	if errors.Is(err, ErrLinksFull) { // the value waits, and comes again
+		return nil, err
 	}
 	for o, why := range outcomes {
 		if errors.Is(err, why) {
@@ -191,13 +197,16 @@ func (b *batcher) check(v batch.Value, allowance int64) error {
 		return ErrBudget
 	case b.queued+sizeInBatch(v) > b.limit(), seal.Is(v.Payload) && b.load.of(b.self) >= OwnSealed:
 		return ErrBusy
+	case !outcome.Is(v.Payload) && !agree.Is(v.Payload) && !b.linksHaveRoom():
+		return ErrLinksFull
 	}
 	return nil
 }
 
 // fits reports whether the open batch has room for a value.
 func (b *batcher) fits(v batch.Value) bool {
-	return b.open.builder.Size()+int(sizeInBatch(v)) <= b.limits.BatchTarget && len(b.open.submitted) < b.expiry.Load().mostOrphaned() &&
+	target := min(int64(b.limits.BatchTarget), b.uplink.batchSize(time.Now()))
+	return int64(b.open.builder.Size())+sizeInBatch(v) <= target && len(b.open.submitted) < b.expiry.Load().mostOrphaned() &&
 		(b.open.sealed < MaxSealed || !seal.Is(v.Payload))
 }
 
@@ -326,7 +335,7 @@ func (b *batcher) pack(own *ownBatch) {
 func (b *batcher) launched(d bft.Hash, own *ownBatch) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	b.packing = slices.DeleteFunc(b.packing, func(s *ownBatch) bool { return s == own })
+	b.packing, own.pushes = slices.DeleteFunc(b.packing, func(s *ownBatch) bool { return s == own }), new(pushes)
 	if b.stopped {
 		own.fail(head.ErrStopped)
 		return
@@ -346,6 +355,7 @@ func (b *batcher) landed(d bft.Hash, height uint64) (*ownBatch, bool) {
 		return nil, false
 	}
 	delete(b.packed, d)
+	closeOnce(own.pushes.quorum)
 	b.queued -= int64(len(own.data))
 	b.waiting.Add(-int64(len(own.submitted)))
 	b.load.place(b.self, own.sealed, height)

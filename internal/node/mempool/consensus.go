@@ -15,14 +15,13 @@ import (
 
 // The driver calls what is in this file, on its goroutine.
 
-// Pack closes the open batch, if there is one, and sends it off.
+// Pack closes the open batch, if there is one, and sends it off. some is false unless a header may list it now.
 func (p *Pool) Pack() (b QueuedBatch, some bool, err error) {
 	own := p.batcher.takeOpen()
 	if own == nil {
 		return b, false, nil
 	}
-	b, err = p.launch(own)
-	return b, err == nil, err
+	return p.launch(own)
 }
 
 // MaxSmall is the size up to which a batch travels in a frame, with the header that lists it. A
@@ -56,8 +55,10 @@ func (p *Pool) Receive(from bft.ID, data []byte) (b QueuedBatch, news bool) {
 // LinkUp offers the own batches to a peer that has a new link.
 func (p *Pool) LinkUp(peer bft.ID) {
 	p.restored = slices.DeleteFunc(p.restored, func(digest bft.Hash) bool { return !p.intake.isPending(digest) })
+	var only bft.IDSet
+	only.Add(peer)
 	for _, digest := range slices.Concat(p.restored, p.batcher.resetGiven(peer)) {
-		p.tracker.offerTo(peer, digest)
+		p.tracker.offerTo(only, digest)
 	}
 }
 

@@ -65,6 +65,8 @@ type fetcher struct {
 	height func() uint64
 	log    *slog.Logger
 
+	overloaded func() bool // this node's links are full
+
 	links interface { // see [net.Transport]
 		Trip() time.Duration
 		MinRTT(bft.ID) time.Duration
@@ -84,7 +86,7 @@ type fetcher struct {
 }
 
 func newFetcher(nodes int) *fetcher {
-	f := &fetcher{queues: make([]wantQueue, nodes)}
+	f := &fetcher{queues: make([]wantQueue, nodes), overloaded: func() bool { return false }}
 	f.ask = f.askPeer
 	for i := range f.queues {
 		f.queues[i].wake = make(chan struct{}, pullsPerProposer)
@@ -252,8 +254,12 @@ func (f *fetcher) adaptTimeouts(epoch, headers time.Duration) {
 	f.headersTimeout.Store(int64(min(headers*answerTimeoutHeaders, maxPushGrace)))
 }
 
-// shortGrace is the grace without the share of long epochs.
+// shortGrace is the grace without the share of long epochs. If this node's links are full, those of its peers probably are too. Then
+// pushes are slow, and a request would only bring a second copy.
 func (f *fetcher) shortGrace() time.Duration {
+	if f.overloaded() {
+		return slowPush
+	}
 	return min(max(time.Duration(f.epoch.Load()), f.links.Trip()), pushGrace)
 }
 

@@ -22,11 +22,11 @@ func (p *Pool) launchPacked(ctx context.Context) error {
 		if err != nil {
 			return nil
 		}
-		hold, err := p.launch(b)
+		hold, listable, err := p.launch(b)
 		if err != nil {
 			return err
 		}
-		if p.conf.Tell(ctx, hold) != nil {
+		if listable && p.conf.Tell(ctx, hold) != nil {
 			return nil
 		}
 		// A small batch shares the driver's next sync, usually that of its header, which a sync of its own would delay.
@@ -65,8 +65,8 @@ func (p *Pool) storeRetry(b *ownBatch) error {
 	return p.conf.Store.PutBatch(batch.Digest(data), ownBatches, data)
 }
 
-// launch stores a batch and sends it to the peers.
-func (p *Pool) launch(b *ownBatch) (QueuedBatch, error) {
+// launch stores a batch and sends it to the peers. If a header may list it now, the caller must tell the ledger.
+func (p *Pool) launch(b *ownBatch) (_ QueuedBatch, listable bool, _ error) {
 	if !b.stamped {
 		p.intake.stamp.put(b.data)
 	}
@@ -74,7 +74,7 @@ func (p *Pool) launch(b *ownBatch) (QueuedBatch, error) {
 	names, err := batch.Check(b.data)
 	if err != nil {
 		b.fail(head.ErrStopped)
-		return QueuedBatch{}, err
+		return QueuedBatch{}, false, err
 	}
 	p.intake.plain.examine(digest, b.data)
 	p.intake.index(digest, b.data, len(names))
@@ -90,12 +90,15 @@ func (p *Pool) launch(b *ownBatch) (QueuedBatch, error) {
 	p.batcher.launched(digest, b)
 	p.tracker.launched()
 	out := QueuedBatch{replica.Batch{Hold: ledger.Hold{Digest: digest, Author: p.peers.Self, Values: names, Urgent: b.urgent}}, stored}
-	if len(b.data) <= MaxSmall {
+	route := p.batcher.send(b)
+	if route == inFrame {
 		out.Data = b.data
-	} else {
-		p.tracker.offer(digest)
+		return out, true, nil
 	}
-	return out, nil
+	p.tracker.offer(digest)
+	listable = route == besideHeader || pace.Closed(b.pushes.quorum)
+	go p.followPushes(b, out, listable)
+	return out, listable, nil
 }
 
 const (
@@ -183,30 +186,4 @@ func (t *batchTracker) askAhead(ctx context.Context, from uint64) int {
 	blocks := t.conf.FetchAhead(ctx, from, func(d bft.Hash) bool { return t.batcher.launchedAs(d) != nil }, t.receipts.giveAhead)
 	t.advance(from + uint64(blocks))
 	return blocks
-}
-
-// offer pushes an own batch to all peers that may not have it. The batch is loaded when a push
-// starts, so waiting pushes need no memory. A peer that has requested the batch before that does not
-// get it twice.
-func (t *batchTracker) offer(digest bft.Hash) {
-	for id := range t.conf.Peers.Others() {
-		t.offerTo(id, digest)
-	}
-}
-
-func (t *batchTracker) offerTo(id bft.ID, digest bft.Hash) {
-	t.conf.Peers.Push(id, digest[:], func() ([]byte, error) {
-		if !t.batcher.markGiven(digest, id) {
-			return nil, errHave
-		}
-		return t.load(digest)
-	})
-}
-
-// load returns an own batch: from memory until it is in a block, then from disk.
-func (t *batchTracker) load(digest bft.Hash) ([]byte, error) {
-	if data, some := t.batcher.inFlight(digest); some {
-		return data, nil
-	}
-	return t.conf.Store.Batch(digest)
 }

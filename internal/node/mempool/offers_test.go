@@ -174,7 +174,7 @@ func launchOne(t *testing.T, n *Pool, v batch.Value) (*ownBatch, QueuedBatch) {
 		t.Fatal(err)
 	}
 	b := n.batcher.takeOpen()
-	hold, err := n.launch(b)
+	hold, _, err := n.launch(b)
 	if err != nil {
 		t.Fatal(err)
 	}

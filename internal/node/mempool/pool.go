@@ -2,7 +2,8 @@
 // store. The batcher also keeps the node's own batches in memory, and the intake counts those of peers.
 //
 //	batcher.go    collects the values of this node's clients, and keeps each batch until a block has it
-//	offers.go     stores and pushes own batches, and offers them again
+//	offers.go     stores own batches, and offers them again; pushes.go sends them
+//	uplink.go     measures how fast own batches leave, and holds clients back while the links are full
 //	receipts.go   tickets, which tell clients where their values are
 //	ids.go        makes ids; retries.go finds ids that the log has, and births.go and held.go try early values again
 //	intake.go     receives the batches of peers, within each author's limits
@@ -129,12 +130,14 @@ func New(c Config) (p *Pool, err error) {
 	p = &Pool{conf: c, peers: c.Peers, head: c.Head, budget: newBudget(self, c.Peers.Quorum), batcher: newBatcher(c.Limits, newSealedLoad(true), self)}
 	p.ids, p.receipts = heightIDs{p}, receipts{p.batcher, c.Commit}
 	p.intake = newIntake(nodes, c.Limits.Backlog, c.Store, p.batcher.load, c.Tell)
+	p.batcher.uplink.trip = func() time.Duration { return quorumTrip(c.Peers) }
 	p.intake.stamp.unseen = c.Unseen
 	p.intake.budget, p.batcher.budget = p.budget, p.budget
 	p.intake.plain.other, p.intake.index = c.Examine, c.Reader.Arrived
 	p.fetcher = newFetcher(nodes)
 	p.fetcher.self, p.fetcher.puller, p.fetcher.intake, p.fetcher.log = self, newPuller(nodes, c.Peers), p.intake, c.Log
 	p.fetcher.height, p.fetcher.links = c.Head.Height, c.Peers
+	p.fetcher.overloaded = p.batcher.linksFull
 	p.tracker = &batchTracker{conf: c, batcher: p.batcher, receipts: p.receipts, wake: make(chan struct{}, 1)}
 	peers.AskBatch.Serve(c.Peers, func(_ context.Context, from bft.ID, d bft.Hash) ([]byte, error) {
 		p.batcher.markGiven(d, from)

@@ -22,8 +22,8 @@ type Receipt = logstore.Receipt
 
 // Enqueue submits the first value, and as many of the others as fit into the same batch. The ticket
 // says how many. It copies the payloads and returns at once. [Receipt.Took] counts from came. The
-// errors are those of the first value: [ErrEmpty], [ErrTooLarge], [ErrBusy], [head.ErrStopped] and
-// [ErrExpired].
+// errors are those of the first value: [ErrEmpty], [ErrTooLarge], [ErrBusy], which may be [ErrLinksFull],
+// [head.ErrStopped] and [ErrExpired].
 func (p *Pool) Enqueue(came time.Time, vs ...batch.Value) (*Ticket, error) {
 	t, err := p.batcher.enqueue(came, vs...)
 	if err == nil {
@@ -66,9 +66,18 @@ func (s *birthSpan) add(birth uint64) {
 	s.first, s.last = min(cmp.Or(s.first, birth), birth), max(s.last, birth)
 }
 
-// Submit enqueues a value and waits for its receipt.
+// Submit enqueues a value, as soon as the links have room, and waits for its receipt.
 func (p *Pool) Submit(ctx context.Context, v batch.Value) (Receipt, error) {
-	t, err := p.Enqueue(time.Now(), v)
+	came, waited := time.Now(), false
+	t, err := Patiently(ctx, func() (*Ticket, error) {
+		if waited { // its client may have tried another node meanwhile, or before
+			if _, known, _ := p.Recall(ctx, true, v); known != nil {
+				return known, nil
+			}
+		}
+		waited = true
+		return p.Enqueue(came, v)
+	})
 	if err != nil {
 		return Receipt{}, err
 	}

@@ -49,7 +49,7 @@ func (p turnPool) send(own *ownBatch) *ownBatch {
 	if own == nil {
 		p.t.Fatal("no batch was packed")
 	}
-	queued, err := p.launch(own)
+	queued, _, err := p.launch(own)
 	if err == nil {
 		err = queued.Stored()
 	}

@@ -1,0 +1,52 @@
+package mempool
+
+import (
+	"testing"
+	"time"
+)
+
+// slowUplink has just needed a second for a batch of 1 MB. Its round trip is *trip.
+func slowUplink(trip *time.Duration) (u *uplink, now time.Time) {
+	u, now = &uplink{trip: func() time.Duration { return *trip }}, time.Unix(1, 0)
+	own := &ownBatch{data: make([]byte, 1e6), pushes: new(pushes)}
+	u.send(now, own)
+	now = now.Add(time.Second)
+	u.left(now, own)
+	return u, now
+}
+
+func TestWhatFullLinksAdmit(t *testing.T) {
+	for name, c := range map[string]struct {
+		trip                      time.Duration
+		queued, largest, trailing int64
+		want                      bool
+	}{
+		"what they carry soon":         {100 * time.Millisecond, 440_000, 0, 0, true},
+		"more than that":               {100 * time.Millisecond, 460_000, 0, 0, false},
+		"the same on longer links":     {300 * time.Millisecond, 460_000, 0, 0, true},
+		"beside one large value":       {100 * time.Millisecond, 1_400_000, 1_000_000, 0, true},
+		"while a peer is far behind":   {100 * time.Millisecond, 0, 0, 510_000, false},
+		"while too few peers are left": {0, 30_000_000, 0, 0, true},
+	} {
+		u, now := slowUplink(&c.trip)
+		u.trailing = []*ownBatch{{data: make([]byte, c.trailing)}}
+		if !u.isFull(now) || u.admits(now, c.queued, c.largest) != c.want {
+			t.Errorf("%s: want %t", name, c.want)
+		}
+	}
+}
+
+func TestLinksDoNotStayFull(t *testing.T) {
+	trip := 100 * time.Millisecond
+	u, now := slowUplink(&trip)
+	if u.isFull(now.Add(fullFor)) {
+		t.Error("they are full although nobody waits")
+	}
+	began := now
+	for ; u.isFull(now) && now.Sub(began) < time.Hour; now = now.Add(time.Second) {
+		u.admits(now, 30_000_000, 0) // the log stands still, and clients keep trying
+	}
+	if full := now.Sub(began); full < stalledAfter || full > stalledAfter+fullFor {
+		t.Errorf("they are full for %v", full)
+	}
+}
