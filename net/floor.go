@@ -37,6 +37,8 @@ const (
 	maxLoss = 0.06
 	// lossBurst is by how many bytes random losses may run ahead of their rate.
 	lossBurst = 12 * largePacket
+	// Slow packets get trust times what fast ones have lost, up to that. A rate from a few losses is uncertain.
+	trust = 4
 	// lossMemory is over about how many bytes that rate is measured.
 	lossMemory = 32 << 20
 
@@ -127,7 +129,7 @@ type pathLoss struct {
 // isCongestion reports whether the losses up to an ack are too many to be random.
 func (l *pathLoss) isCongestion(a ack, slow bool) bool {
 	sent, lost := float64(a.acked+a.lost), float64(a.lost)
-	rate, burst := 2*l.lost/max(l.sent, 1), min(l.lost, lossBurst)
+	rate, burst := 2*l.lost/max(l.sent, 1), min(trust*l.lost, lossBurst)
 	if !slow {
 		rate, burst = rate+newLoss, lossBurst
 	}

@@ -125,6 +125,7 @@ func New(c Config) *Replica {
 		decisions: decision.New(decision.Config{Quorum: c.Quorum, Self: c.Self, Cluster: c.Cluster, Era: c.Ended.Era(), Signer: c.Signer, Archive: c.Archive, Keep: c.KeepDecisions}),
 		answers:   answers{silent: make([]uint64, c.Quorum.All())}, grown: make([]grown, c.Quorum.All()),
 		peers: make([]peer, c.Quorum.All()), opened: map[uint64]time.Time{}, spoken: map[uint64]bft.IDSet{},
+		pacer:    pacer{usualLoad: someLoad}, // until it is known
 		phase:    phase{peers: make([]opening, c.Quorum.All())},
 		lateness: newLateness(c.Quorum, c.Rules),
 		signing:  signing{half: uint64(cmp.Or(c.Limits.Uncertified, ledger.MaxUncertified)) / 2},
