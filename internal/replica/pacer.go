@@ -33,6 +33,8 @@ const (
 	eagerTrip = minRest / 2
 	// spareLoad leaves room for empty epochs, which can take half as much processor time again. It is averaged over loadEpochs.
 	spareLoad, loadEpochs = someLoad * 2 / 3, 64
+	// A block that takes overdueParts times as long as enough of its slots usually do is overdue. That counts for overdueFor.
+	overdueParts, overdueFor = 3, 10 * time.Second
 	// workParts says how much of an epoch's time processors can explain. Where they are the limit, a node's driver
 	// works or waits for them half of the time. Otherwise it is less than a fifth.
 	workParts = 3
@@ -67,6 +69,8 @@ type pacer struct {
 
 	work    median        // how long the driver works for a block, with its waits for processors and disk
 	working time.Duration // the same since the last block
+
+	overdue time.Time // when the last block that was so came
 
 	began  time.Time // of the last rest
 	next   time.Time // end of the rest; zero: it is over

@@ -316,3 +316,24 @@ func TestEpochsMakeWayForClients(t *testing.T) {
 		}
 	}
 }
+
+func TestWhenNodesAreEager(t *testing.T) {
+	for name, c := range map[string]struct {
+		change func(*Replica)
+		want   bool
+	}{
+		"on long links":                   {func(*Replica) {}, true},
+		"on short links":                  {func(r *Replica) { r.trip = time.Millisecond }, false},
+		"on a busy machine":               {func(r *Replica) { r.pacer.usualLoad = 0.8 }, false},
+		"half busy, without clients":      {func(r *Replica) { r.pacer.usualLoad = 0.6 }, true},
+		"half busy, with clients":         {func(r *Replica) { r.pacer.usualLoad = 0.6; r.Hold(start, own(1)) }, false},
+		"soon after an overdue block":     {func(r *Replica) { r.pacer.overdue = start.Add(-time.Second) }, false},
+		"long after the last overdue one": {func(r *Replica) { r.pacer.overdue = start.Add(-overdueFor) }, true},
+	} {
+		r := newReplica(t, nil)
+		r.trip, r.pacer.usualLoad = 100*time.Millisecond, 0
+		if c.change(r); r.eager(start) != c.want {
+			t.Errorf("%s: want %t", name, c.want)
+		}
+	}
+}

@@ -190,7 +190,7 @@ func (r *Replica) expire(now time.Time) {
 		}
 		if over(&r.pacer.next, now) {
 			r.beforeOpening(now, true)
-			_ = r.Input(now, ledger.MayOpen{Eager: r.eager()})
+			_ = r.Input(now, ledger.MayOpen{Eager: r.eager(now)})
 		}
 	}
 	for _, epoch := range r.timeouts.over(now, r.undecided) {

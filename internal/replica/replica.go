@@ -382,6 +382,9 @@ func (r *Replica) output(now time.Time, out ledger.Out) {
 func (r *Replica) committed(now time.Time, c ledger.Committed) {
 	epoch := c.Block.Header.Epoch
 	b := Block{Committed: c, Took: r.OpenFor(epoch, now), Began: r.opened[epoch], Slots: r.log.Slots(epoch), After: len(r.synced.journal)}
+	if took := r.pacer.took.value; took > 0 && b.Took > overdueParts*took {
+		r.pacer.overdue = now
+	}
 	delete(r.opened, epoch)
 	delete(r.spoken, epoch)
 	r.timeouts.done(epoch)
@@ -436,13 +439,14 @@ func (r *Replica) busy() time.Duration {
 }
 
 // eager reports whether to open epochs before there are values for them. That saves a message delay, and costs processor time.
-// A node with clients would open most of these epochs anyway, so it gains less.
-func (r *Replica) eager() bool {
+// A node with clients would open most of these epochs anyway, so it gains less. While blocks are overdue, as when a faulty
+// proposer makes this node request its batches, each further epoch would only add to the wait.
+func (r *Replica) eager(now time.Time) bool {
 	most := someLoad
 	if r.log.Height() < r.lateness.active[r.self] {
 		most = spareLoad
 	}
-	return r.trip >= eagerTrip && r.pacer.usualLoad < most
+	return r.trip >= eagerTrip && r.pacer.usualLoad < most && now.Sub(r.pacer.overdue) >= overdueFor
 }
 
 // endRest is called when this node has no more to say in an epoch. If no later one is open, the next header need
