@@ -38,7 +38,7 @@ const (
 	// lossBurst is by how many bytes random losses may run ahead of their rate.
 	lossBurst = 12 * largePacket
 	// Slow packets get trust times what fast ones have lost, up to that. A rate from a few losses is uncertain.
-	trust = 4
+	trust = 2
 	// lossMemory is over about how many bytes that rate is measured.
 	lossMemory = 32 << 20
 

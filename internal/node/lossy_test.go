@@ -49,7 +49,7 @@ func TestALargeValueDoesNotSlowTheOthers(t *testing.T) {
 func TestARivalKeepsItsShare(t *testing.T) {
 	tier.Slow(t)
 	const uplink = 2.5e6
-	got := wan{thin: uplink, queue: 20 * time.Millisecond, rival: true, flood: 100, warmup: 4 * time.Second, length: 20 * time.Second}.measure(t)
+	got := wan{thin: uplink, queue: 20 * time.Millisecond, rival: true, flood: 100, warmup: 4 * time.Second, length: 45 * time.Second}.measure(t)
 	if got.rival < 0.6*uplink/4 || got.dropped > 0.02 {
 		t.Error("want 0.6 of a fair share, and 2% of the packets dropped at most")
 	}
