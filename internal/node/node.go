@@ -281,7 +281,7 @@ func (n *Node) answer(ctx context.Context, from bft.ID, kind byte, body []byte) 
 	case kind == wire.AskTokenLists: // they are no part of the log
 	case errors.Is(why, ErrTwoLogs):
 		return nil, why
-	case kind == wire.AskTip, kind == wire.AskBatch, kind == wire.AskBeacon, kind == wire.AskBeacons: // batches and beacons prove themselves
+	case kind == wire.AskTip, kind == wire.AskBatch, kind == wire.AskBatches, kind == wire.AskBeacon, kind == wire.AskBeacons: // batches and beacons prove themselves
 	case n.head.Unconfirmed():
 		return nil, why
 	}

@@ -67,7 +67,8 @@ func TestBytesOfRequests(t *testing.T) {
 		peers.AskTopics.Ask(ctx, record, 0, topicstate.Request{Height: 1, From: 1})
 		peers.AskTopicsShare.Ask(ctx, record, 0, 1)
 		peers.AskTokenLists.Ask(ctx, record, 0, bft.Hash{})
-		for kind := range wire.AskTokenLists + 2 {
+		peers.AskBatches.Ask(ctx, record, 0, []bft.Hash{{1}, digest})
+		for kind := range wire.AskBatches + 2 {
 			fmt.Fprintf(&got, "%d costs %v", kind, n.peers.Cost(kind))
 			for _, body := range [][]byte{good[kind], nil, {0xff}} {
 				if answer, err := n.answer(t.Context(), 0, kind, body); err != nil {

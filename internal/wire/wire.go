@@ -47,6 +47,7 @@ const (
 	AskTopics       byte = 26
 	AskTopicsShare  byte = 27
 	AskTokenLists   byte = 28
+	AskBatches      byte = 29
 )
 
 // BlockRequest asks for certified blocks from a height on.

@@ -76,8 +76,7 @@ type fetcher struct {
 	epoch          atomic.Int64 // its usual time in nanoseconds
 	headersTimeout atomic.Int64 // nanoseconds, see answerTimeoutHeaders
 
-	// ask requests a batch from a peer and takes it in. Tests replace it.
-	ask func(ctx context.Context, peer bft.ID, w want, gotOn func()) error
+	ask askFunc // tests replace it
 
 	mu      sync.Mutex
 	queues  []wantQueue
@@ -85,11 +84,15 @@ type fetcher struct {
 	decided uint64    // the newest block that needed a batch
 }
 
+// askFunc requests a batch from a peer and takes it in.
+type askFunc func(ctx context.Context, peer bft.ID, w want, gotOn func()) error
+
 func newFetcher(nodes int) *fetcher {
 	f := &fetcher{queues: make([]wantQueue, nodes), overloaded: func() bool { return false }}
 	f.ask = f.askPeer
 	for i := range f.queues {
 		f.queues[i].wake = make(chan struct{}, pullsPerProposer)
+		f.queues[i].crowded = make(chan struct{}, 1)
 	}
 	return f
 }
@@ -199,7 +202,9 @@ func (f *fetcher) needsNoPull(ctx context.Context, w want) bool {
 
 // pull asks the proposer first, then the others, late peers last. While an answer makes progress,
 // nobody else is asked, because that would slow it down. pull reports success.
-func (f *fetcher) pull(ctx context.Context, w want) bool {
+func (f *fetcher) pull(ctx context.Context, w want) bool { return f.pullWith(ctx, w, f.ask) }
+
+func (f *fetcher) pullWith(ctx context.Context, w want, ask askFunc) bool {
 	var asked []bft.ID
 	var failed bft.IDSet
 	hedge := pace.Hedge[bft.ID, pullResult]{
@@ -224,7 +229,7 @@ func (f *fetcher) pull(ctx context.Context, w want) bool {
 			return f.progressTimeout(peer) << min(pending, maxHedge), f.timeout()
 		},
 		Ask: func(ctx context.Context, peer bft.ID, progress func()) pullResult {
-			return pullResult{peer, f.ask(ctx, peer, w, progress)}
+			return pullResult{peer, ask(ctx, peer, w, progress)}
 		},
 	}
 	for a := range hedge.Answers(ctx) {
@@ -326,6 +331,7 @@ func (f *fetcher) askPeer(ctx context.Context, peer bft.ID, w want, gotOn func()
 type wantQueue struct {
 	list        []want // those that blocks need come first
 	wake        chan struct{}
+	crowded     chan struct{} // wakes [fetcher.runBulk]
 	pause       time.Duration // the last one
 	pausedUntil time.Time     // until then only batches that blocks need are fetched
 	lastAsked   time.Time     // when it last had to be asked for a batch that it should have pushed
@@ -337,6 +343,9 @@ func (q *wantQueue) add(w want) {
 		q.list = append([]want{w}, q.list...)
 	} else {
 		q.list = append(q.list, w)
+	}
+	if len(q.list) > pullsPerProposer {
+		pace.Wake(q.crowded)
 	}
 }
 

@@ -124,7 +124,7 @@ type Pool struct {
 	restored []bft.Hash // own batches from before the start, which the batcher does not know
 }
 
-// New measures the disk, and serves [peers.AskBatch] and [peers.AskBudget].
+// New measures the disk, and serves [peers.AskBatch], [peers.AskBatches] and [peers.AskBudget].
 func New(c Config) (p *Pool, err error) {
 	self, nodes := c.Peers.Self, c.Peers.Quorum.All()
 	p = &Pool{conf: c, peers: c.Peers, head: c.Head, budget: newBudget(self, c.Peers.Quorum), batcher: newBatcher(c.Limits, newSealedLoad(true), self)}
@@ -143,6 +143,7 @@ func New(c Config) (p *Pool, err error) {
 		p.batcher.markGiven(d, from)
 		return c.Store.Batch(d)
 	})
+	peers.AskBatches.Serve(c.Peers, p.serveBulk)
 	peers.AskBudget.Serve(c.Peers, p.budget.serveGrant)
 	p.treasurer, err = newTreasurer(c, p.batcher, p.intake)
 	return p, err
@@ -157,6 +158,7 @@ func (p *Pool) Run(ctx context.Context) error {
 	tasks.Go(func() error { p.offerRestored(ctx); return nil })
 	tasks.Go(func() error { p.tracker.run(ctx); return nil })
 	for id := range p.peers.Quorum.IDs() {
+		tasks.Go(func() error { p.fetcher.runBulk(ctx, id); return nil })
 		for range pullsPerProposer {
 			tasks.Go(func() error { p.fetcher.run(ctx, id); return nil })
 		}

@@ -27,6 +27,9 @@ var (
 	AskBatch  = Request[bft.Hash, []byte]{wire.AskBatch, batch.MaxSize, 0, ""}
 	AskBudget = Request[Nothing, GrantAnswer]{wire.AskBudget, 32, 0, ""}
 
+	// Package mempool sends and serves this too. The answer has an entry for each digest, which is empty if the peer lacks the batch or has no room.
+	AskBatches = Request[[]bft.Hash, [][]byte]{wire.AskBatches, BatchesSize + 8*MaxBatches, 0, "request for batches: "}
+
 	// Package catchup sends and serves these. The answer to AskBlocks is a [logsync.Offer], and its cost that of about sixty blocks.
 	AskBlocks = Request[wire.BlockRequest, []byte]{wire.AskBlocks, logsync.MaxOfferBytes, 4 * time.Millisecond, "request for blocks: "}
 	AskBlock  = Request[uint64, logsync.RawBlock]{wire.AskBlock, logsync.OfferBytes, readCost, "request for a block: "}
@@ -80,6 +83,9 @@ var (
 const (
 	readCost = 200 * time.Microsecond
 	signCost = 1500 * time.Microsecond // two signatures, or the commitments of a large cluster's key
+
+	// An answer to [AskBatches] has at most MaxBatches batches, of BatchesSize bytes together.
+	MaxBatches, BatchesSize = ledger.MaxListed, 1 << 20
 
 	// ChunkSize is the size of a snapshot's chunks in bytes, but for the last one.
 	ChunkSize = 1 << 20
