@@ -222,18 +222,29 @@ type deadline struct {
 	at    time.Time
 	timer *time.Timer
 	cause context.CancelCauseFunc
+	times time.Duration // see [WithPatience]
+}
+
+type patienceKey struct{}
+
+// WithPatience gives the requests of a context so many times as long as [Timing].Answer says.
+func WithPatience(ctx context.Context, times int) context.Context {
+	return context.WithValue(ctx, patienceKey{}, time.Duration(times))
 }
 
 func answerDeadline(ctx context.Context, patience time.Duration) (context.Context, *deadline) {
+	times, _ := ctx.Value(patienceKey{}).(time.Duration)
+	times = max(times, 1)
+	patience *= times
 	ctx, cause := context.WithCancelCause(ctx)
 	return ctx, &deadline{
-		at: time.Now().Add(patience), cause: cause,
+		at: time.Now().Add(patience), cause: cause, times: times,
 		timer: time.AfterFunc(patience, func() { cause(ErrSlow) }),
 	}
 }
 
 func (d *deadline) extend(bytes int) {
-	d.at = d.at.Add(time.Duration(bytes) * time.Second / answerRate)
+	d.at = d.at.Add(time.Duration(bytes) * time.Second / answerRate * d.times)
 	d.timer.Reset(time.Until(d.at))
 }
 

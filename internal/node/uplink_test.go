@@ -3,17 +3,14 @@ package node
 import (
 	"context"
 	"errors"
-	"io"
 	"log/slog"
 	"sync"
 	"testing"
 	"time"
 
 	"abad/batch"
-	"abad/bft"
 	"abad/internal/node/mempool"
 	"abad/internal/tier"
-	"abad/net"
 )
 
 func quietCluster(t *testing.T, running ...int) *cluster {
@@ -97,22 +94,8 @@ func TestAPushOverANewLinkCounts(t *testing.T) {
 				}
 				submit(100)
 				c.kill(3)
-				if conf := c.confs[3]; deaf {
-					peer, err := net.New(net.Config{
-						Self: 3, Key: conf.NodeKey, Peers: conf.Peers, Cluster: conf.Cluster, Rules: conf.Rules, Log: conf.Log, Conn: c.network.Listen(3),
-						Window: uint64(c.nodes[0].config.Epochs),
-						OnPush: func(ctx context.Context, _ bft.ID, _ []byte, _ int64, _ io.Reader) error {
-							<-ctx.Done()
-							return ctx.Err()
-						},
-					})
-					if err != nil {
-						t.Fatal(err)
-					}
-					done := make(chan error, 1)
-					go func() { done <- peer.Run(t.Context()) }()
-					t.Cleanup(func() { <-done })
-					eventually(t, "the link", func() bool { return peer.MinRTT(0) > 0 })
+				if deaf {
+					c.startDeaf(3)
 				}
 				for range 45 { // more than a link has streams
 					submit(100_000)

@@ -161,7 +161,7 @@ func (s *Server) explain(err error) *problem {
 	case errors.As(err, &over):
 		return overBudget(over)
 	case errors.Is(err, mempool.ErrLinksFull):
-		return busy(linksFull)
+		return busy(linksFull).because(s.waiting.name) // the node does not count these
 	case errors.Is(err, mempool.ErrBusy):
 		return busy("too many values are waiting on this node")
 	case errors.Is(err, mempool.ErrExpired): // the id is too old: Enqueue says so at once, or the ticket after a block has skipped the value

@@ -151,6 +151,7 @@ func (s *Server) readBody(w *reply, r *http.Request, size int64, over func() err
 			case int64(len(b.payload)) > size:
 				return b, over()
 			case err == io.EOF:
+				b.cost.complete()
 				return b, nil
 			case err != nil:
 				return b, cutOff(err)

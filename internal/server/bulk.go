@@ -29,6 +29,7 @@ type bulk struct {
 	lines  []bulkLine
 	values []batch.Value // of each line; nil once the node has them
 	came   time.Time
+	cost   *incomingBody
 }
 
 // bulkLine is what the answer needs of a line. It has a ticket or a problem once it was submitted.
@@ -55,6 +56,7 @@ func (s *Server) postBulk(w *reply, r *http.Request) error {
 	if err != nil {
 		return err
 	}
+	b.cost = cost
 	reserved := s.waiting.reserve(w)
 	if !reserved.acquire(int64(min(1+(len(b.lines)-1)/linesPerPlace, s.conf.Limits.Waiting))) {
 		return s.waiting.full(manyWait)
@@ -95,7 +97,7 @@ func (s *Server) submitBulk(patient context.Context, w *reply, r *http.Request, 
 			due, err = s.sealers.await(patient, w.client, b.alike(i)...)
 		}
 		if err == nil {
-			ticket, err = s.submitPatiently(patient, w, r, b.came, b.lines[i].own, b.values[i:i+min(due, most)])
+			ticket, err = s.submitPatiently(patient, w, r, b, b.lines[i].own, b.values[i:i+min(due, most)])
 		}
 		count := 1
 		if err == nil {
@@ -131,10 +133,14 @@ func (b *bulk) alike(i int) []batch.Value {
 
 // submitPatiently is [Server.submit], but tries a full node again until patient ends. It does not wait for a budget,
 // which can take hours.
-func (s *Server) submitPatiently(patient context.Context, w *reply, r *http.Request, came time.Time, own bool, vs []batch.Value) (Ticket, error) {
+func (s *Server) submitPatiently(patient context.Context, w *reply, r *http.Request, b *bulk, own bool, vs []batch.Value) (Ticket, error) {
+	submit := func() (Ticket, error) { return s.submit(r.Context(), sender{w.client, true}, b.came, own, vs...) }
 	for {
-		ticket, err := s.submit(r.Context(), w.client, came, own, vs...)
-		if !errors.Is(err, mempool.ErrBusy) || errors.As(err, new(overdraft)) {
+		ticket, err := submit()
+		if errors.Is(err, mempool.ErrLinksFull) {
+			ticket, err = s.whenLinksHaveRoom(patient, w, b.cost, submit)
+		}
+		if !errors.Is(err, mempool.ErrBusy) || errors.Is(err, mempool.ErrLinksFull) || errors.As(err, new(overdraft)) {
 			return ticket, err
 		}
 		if err := pace.Sleep(patient, busyPause); err != nil {
@@ -164,7 +170,7 @@ func (s *Server) explainLine(w *reply, r *http.Request, err error) (*problem, er
 		return stopping(), nil
 	case cause != nil:
 		return nil, cause
-	case errors.Is(err, context.DeadlineExceeded):
+	case errors.Is(err, context.DeadlineExceeded) && !errors.Is(err, mempool.ErrLinksFull):
 		return busy("timed out waiting for capacity for the value on this node"), nil
 	}
 	if why := s.explain(err); why != nil {

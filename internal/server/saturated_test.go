@@ -2,6 +2,7 @@ package server_test
 
 import (
 	"net/http"
+	"net/http/httptest"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -87,4 +88,48 @@ func TestAValueWaitsForRoomOnTheLinks(t *testing.T) {
 			}
 		})
 	}
+}
+
+// metered is a node whose links take one value every 100 ms, from whoever comes first.
+type metered struct {
+	*apitest.Log
+	mu   sync.Mutex
+	next time.Time
+}
+
+func (m *metered) Enqueue(came time.Time, vs ...batch.Value) (server.Ticket, error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if time.Now().Before(m.next) {
+		return nil, mempool.ErrLinksFull
+	}
+	m.next = time.Now().Add(100 * time.Millisecond)
+	return m.Log.Enqueue(came, vs[0])
+}
+
+func TestClientsTakeTurnsOnFullLinks(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := serve(t, func(c *server.Config) { c.Node = &metered{Log: apitest.New()} })
+		post := func(from string) int {
+			w, r := httptest.NewRecorder(), httptest.NewRequest("POST", "http://127.0.0.1/v1/values?timeout=20s", strings.NewReader("x"))
+			r.RemoteAddr = from
+			s.srv.ServeHTTP(w, r)
+			return w.Code
+		}
+		var greedy sync.WaitGroup
+		defer greedy.Wait()
+		for range 500 {
+			greedy.Go(func() { post("192.0.2.1:1") })
+		}
+		time.Sleep(2 * time.Second)
+		began := time.Now()
+		for range 10 {
+			if code := post("192.0.2.2:1"); code != http.StatusOK {
+				t.Fatalf("the other client gets %d", code)
+			}
+		}
+		if took := time.Since(began); took > 6*time.Second {
+			t.Errorf("its ten values take %v", took)
+		}
+	})
 }

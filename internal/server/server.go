@@ -61,6 +61,7 @@ type Server struct {
 
 	bodies *incomingBodies
 	held   *quota // bytes of those that wait for room on the links
+	turns  turns
 
 	reader  *logReader
 	origins *http.CrossOriginProtection

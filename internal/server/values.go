@@ -131,7 +131,7 @@ func (s *Server) enqueue(w *reply, r *http.Request, reserved *reservation, patie
 	if _, err := s.sealers.await(r.Context(), w.client, v); err != nil {
 		return sent, err
 	}
-	submit := func() (Ticket, error) { return s.submit(r.Context(), w.client, came, own, v) }
+	submit := func() (Ticket, error) { return s.submit(r.Context(), sender{client: w.client}, came, own, v) }
 	ticket, err := submit()
 	if errors.Is(err, mempool.ErrLinksFull) {
 		began := time.Now()
@@ -142,25 +142,6 @@ func (s *Server) enqueue(w *reply, r *http.Request, reserved *reservation, patie
 	}
 	return enqueued{ticket, v.ID, claimOf(v), sent.held}, err
 }
-
-// whenLinksHaveRoom is [mempool.Patiently] for as long as the request has its right. Bodies that wait so have only half of
-// the room for bodies, because proposals and votes pass full links.
-func (s *Server) whenLinksHaveRoom(ctx context.Context, w *reply, body *incomingBody, submit func() (Ticket, error)) (Ticket, error) {
-	held := s.held.reserve(w)
-	defer held.release()
-	return mempool.Patiently(ctx, func() (Ticket, error) {
-		if err := w.body.lease.holds(); err != nil {
-			return nil, err
-		}
-		ticket, err := submit()
-		if errors.Is(err, mempool.ErrLinksFull) && held.n == 0 && !held.acquire(body.n) {
-			return nil, s.held.full(linksFull)
-		}
-		return ticket, err
-	})
-}
-
-const linksFull = "this node's connections to its peers are saturated"
 
 func headerID(r *http.Request) (*batch.ValueID, error) {
 	given := r.Header[api.IDHeader]
@@ -256,7 +237,7 @@ func appendReceiptMembers(buf []byte, id batch.ValueID, r mempool.Receipt, seale
 //
 // Only nodes put records into the log. All nodes check the signature of each record, and a client
 // could keep them busy with forged ones for hours.
-func (s *Server) submit(ctx context.Context, client string, came time.Time, ownIDs bool, vs ...batch.Value) (Ticket, error) {
+func (s *Server) submit(ctx context.Context, from sender, came time.Time, ownIDs bool, vs ...batch.Value) (Ticket, error) {
 	isEntry := func(v batch.Value) bool { return topic.Is(v.Payload) && s.source.Topics().Enabled() == nil }
 	switch record := slices.IndexFunc(vs, func(v batch.Value) bool { return recordType(v.Payload) != "" || isEntry(v) }); {
 	case record == 0 && isEntry(vs[0]):
@@ -270,7 +251,7 @@ func (s *Server) submit(ctx context.Context, client string, came time.Time, ownI
 	if !ownIDs {
 		vs = vs[:s.recent.countUnambiguous(vs)]
 	}
-	alike, known, err := s.conf.Node.Recall(logstore.ForClient(ctx, client), ownIDs, vs...)
+	alike, known, err := s.conf.Node.Recall(logstore.ForClient(ctx, from.client), ownIDs, vs...)
 	if errors.Is(err, mempool.ErrIDTaken) && s.recent.has(vs[0]) { // the other value came later, and this one may still get in
 		alike, err = 1, nil
 	}
@@ -285,7 +266,7 @@ func (s *Server) submit(ctx context.Context, client string, came time.Time, ownI
 	if alike == 0 {
 		return nil, mempool.ErrIDTaken
 	}
-	ticket, err := s.budgets.enqueue(s.conf.Node, client, came, vs[:alike])
+	ticket, err := s.enqueueFairly(from, came, vs[:alike])
 	if err == nil {
 		s.recent.add(ticket, vs[:ticket.Len()])
 	}

@@ -118,8 +118,8 @@ func (s *Server) postStream(w *reply, r *http.Request) error {
 // valueStream is a stream of submissions. read takes values from the client and gives them to the
 // node. collect waits for their results in order. write sends the answers.
 type valueStream struct {
-	submit   func(ctx context.Context, client string, came time.Time, ownIDs bool, vs ...batch.Value) (Ticket, error) // see [Server.submit]
-	known    func(error) *problem                                                                                     // see [Server.explain]
+	submit   func(ctx context.Context, from sender, came time.Time, ownIDs bool, vs ...batch.Value) (Ticket, error) // see [Server.submit]
+	known    func(error) *problem                                                                                   // see [Server.explain]
 	maxValue int
 	bodies   *incomingBodies // for values that are larger than the buffer
 	sealers  *sealers
@@ -191,7 +191,7 @@ func (st *valueStream) enqueue(ctx context.Context, vs ...batch.Value) error {
 				return err
 			}
 		}
-		ticket, err := st.submit(ctx, st.client, st.body.came, st.ownIDs, vs[:min(due, most)]...)
+		ticket, err := st.submit(ctx, sender{st.client, true}, st.body.came, st.ownIDs, vs[:min(due, most)]...)
 		if errors.Is(err, mempool.ErrBusy) {
 			ticket, err = st.enqueueLater(ctx, vs[:min(due, most)])
 		}
@@ -243,7 +243,7 @@ func (st *valueStream) tooLarge() *problem {
 func (st *valueStream) enqueueLater(ctx context.Context, vs []batch.Value) (ticket Ticket, err error) {
 	began := time.Now()
 	_ = st.retry(ctx, func() bool {
-		ticket, err = st.submit(ctx, st.client, st.body.came, st.ownIDs, vs...)
+		ticket, err = st.submit(ctx, sender{st.client, true}, st.body.came, st.ownIDs, vs...)
 		if over, is := errors.AsType[overdraft](err); is {
 			return time.Since(began)+over.wait > quotaPatience
 		}

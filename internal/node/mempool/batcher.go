@@ -65,6 +65,7 @@ type ownBatch struct {
 
 	stamped   bool // it was stored before it was packed, so its bytes are final
 	urgent    bool // it has a record or a proposal of this node
+	express   bool // it has a value that overtakes the others on full links
 	clients   bool // it has a client's value
 	lookalike bool // it has a client's value that looks like a record
 
@@ -132,7 +133,9 @@ func (b *batcher) submit(came time.Time, vs []batch.Value, record bool) (*Ticket
 
 func (b *batcher) add(came time.Time, vs []batch.Value, record bool) (*Ticket, error) {
 	allowance, spent := b.budget.allowance(), int64(0)
-	if err := b.check(vs[0], allowance); err != nil {
+	err := b.check(vs[0], allowance)
+	express := errors.Is(err, ErrLinksFull) && b.uplink.overtakes(time.Now(), sizeInBatch(vs[0]))
+	if err != nil && !express {
 		return nil, err
 	}
 	if b.open != nil && (!b.fits(vs[0]) || b.rides(record, 1) || record && b.open.lookalike) {
@@ -144,6 +147,7 @@ func (b *batcher) add(came time.Time, vs []batch.Value, record bool) (*Ticket, e
 		spent += int64(b.open.builder.Size()) + batchOverhead
 		pace.Wake(b.wake) // further values change nothing for next
 	}
+	b.open.express = b.open.express || express
 	t := &Ticket{wake: b.wake, submitted: came, result: b.open.result, first: len(b.open.submitted)}
 	for i, v := range vs {
 		if i > 0 && (b.check(v, allowance-spent) != nil || !b.fits(v) || b.rides(record, i+1)) {

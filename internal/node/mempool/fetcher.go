@@ -43,6 +43,8 @@ const (
 	// A turn doubles with each peer that has not answered, up to maxHedge times: if all are slow, more
 	// requests make them slower.
 	maxHedge = 4
+	// maxDoublings limits how often the time for an answer doubles.
+	maxDoublings = 8
 	// pullsPerProposer is how many batches of one proposer are fetched at once. A node that was away lacks one
 	// for each open epoch.
 	pullsPerProposer = 24
@@ -317,10 +319,15 @@ func (f *fetcher) pullOrder(w want) []bft.ID {
 func (f *fetcher) askPeer(ctx context.Context, peer bft.ID, w want, gotOn func()) error {
 	coming := arrival{w.Digest, peer}
 	defer f.intake.arrived(coming)
-	data, err := f.puller.pull(ctx, peer, w.Digest, func() {
+	doublings, begun := w.doublings.Load(), false
+	data, err := f.puller.pull(net.WithPatience(ctx, 1<<doublings), peer, w.Digest, func() {
+		begun = true
 		f.intake.progressed(coming)
 		gotOn()
 	})
+	if begun && errors.Is(err, net.ErrSlow) { // on a thin link, the next answer would be cut off too
+		w.doublings.CompareAndSwap(doublings, min(doublings+1, maxDoublings))
+	}
 	if err != nil || f.needsNoPull(ctx, w) { // the answer may have taken long, and meanwhile the log has moved on
 		return err
 	}
@@ -353,7 +360,11 @@ type want struct {
 	ledger.Want
 	since time.Time
 	due   time.Time
+
+	doublings *atomic.Int32 // of the time that a peer has for its answer
 }
+
+func newWant(w ledger.Want, since, due time.Time) want { return want{w, since, due, new(atomic.Int32)} }
 
 // want queues a missing batch. If a block needs it, it goes first and is never dropped. Of the
 // others, a proposer may have [maxWants].
@@ -365,13 +376,13 @@ func (f *fetcher) want(w ledger.Want) {
 	switch {
 	case w.Decided:
 		f.decided = max(f.decided, w.Epoch)
-		q.add(want{w, now, now})
+		q.add(newWant(w, now, now))
 	case len(q.list) < maxWants:
 		due := now
 		if now.Sub(q.lastAsked) > noGraceFor {
 			due = now.Add(f.grace())
 		}
-		q.add(want{w, now, due})
+		q.add(newWant(w, now, due))
 	}
 	pace.Wake(q.wake)
 }

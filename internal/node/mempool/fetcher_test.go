@@ -343,11 +343,11 @@ func TestEachBatchComesOnce(t *testing.T) {
 		}
 		return nil, net.ErrDown
 	})}
-	if _ = f.askPeer(t.Context(), 2, want{}, func() {}); f.intake.isSending(2, time.Hour) {
+	if _ = f.askPeer(t.Context(), 2, want{doublings: new(atomic.Int32)}, func() {}); f.intake.isSending(2, time.Hour) {
 		t.Error("pushes seem to wait behind an answer of a single step")
 	}
 	steps = 2
-	if _ = f.askPeer(t.Context(), 2, want{}, func() {}); !f.intake.isSending(2, time.Hour) || f.intake.isSending(1, time.Hour) {
+	if _ = f.askPeer(t.Context(), 2, want{doublings: new(atomic.Int32)}, func() {}); !f.intake.isSending(2, time.Hour) || f.intake.isSending(1, time.Hour) {
 		t.Error("node 2 answers, and seems to send nothing")
 	}
 	f.intake.charge(bft.Hash{1}, pendingBatch{})

@@ -181,7 +181,7 @@ func TestASlowPeerBringsNoSecondBatch(t *testing.T) {
 				slowly()
 				return data, nil
 			})
-			return p.fetcher.askPeer(t.Context(), 1, want{Want: ledger.Want{Epoch: 1, Digest: digest}}, func() {})
+			return p.fetcher.askPeer(t.Context(), 1, newWant(ledger.Want{Epoch: 1, Digest: digest}, time.Now(), time.Now()), func() {})
 		},
 	} {
 		p, told := newPool(t), 0

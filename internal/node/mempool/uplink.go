@@ -31,7 +31,7 @@ const (
 	slowPush, fullFor = 2 * queueTime, 3 * time.Second
 	// stalledAfter is for how long they stay full while no batch leaves. Then the log waits for something else.
 	stalledAfter = 10 * time.Second
-	// rateMemory is over about how much time of sending the links' rate is measured.
+	// rateMemory is over about how much time the links' rate is measured.
 	rateMemory = time.Second
 )
 
@@ -49,6 +49,7 @@ type uplink struct {
 	busy      float64       // seconds that they needed
 	trailing  []*ownBatch   // those that have left for a quorum, but not for all peers
 	fullUntil time.Time
+	express   pace.Bucket // see overtakes
 }
 
 type pushedBatch struct {
@@ -69,10 +70,10 @@ const (
 // bytes, or what leaves in so much time.
 const overtakenBytes, overtakenTime = 64 << 10, 20 * time.Millisecond
 
-// send chooses the route of a batch. Frames go before all else, so full links get no batches in them.
+// send chooses the route of a batch. Frames go before all else, so full links get few batches in them.
 func (u *uplink) send(now time.Time, own *ownBatch) route {
 	full := u.isFull(now)
-	if len(own.data) <= MaxSmall && (!full || own.urgent) {
+	if len(own.data) <= MaxSmall && (!full || own.urgent || own.express) {
 		return inFrame
 	}
 	u.count(now)
@@ -99,12 +100,12 @@ func (u *uplink) left(now time.Time, own *ownBatch) {
 
 // count adds the time for which batches were waiting to leave.
 func (u *uplink) count(now time.Time) {
+	passed := now.Sub(u.changed).Seconds()
+	fade := math.Exp(-passed / rateMemory.Seconds())
+	u.bytes, u.busy, u.changed = u.bytes*fade, u.busy*fade, now
 	if len(u.pushing) > 0 {
-		busy := now.Sub(u.changed).Seconds()
-		fade := math.Exp(-busy / rateMemory.Seconds())
-		u.bytes, u.busy = u.bytes*fade, u.busy*fade+busy
+		u.busy += passed
 	}
-	u.changed = now
 }
 
 // isFull reports whether the links have lately carried less than was submitted.
@@ -145,6 +146,19 @@ func (u *uplink) admits(now time.Time, queued, largest int64) bool {
 	return false
 }
 
+// One burst can fill the links for minutes. So small values may overtake it, with a part of the links' rate, within bounds in bytes per second.
+const expressSize, expressPart, leastExpress, mostExpress = MaxSmall / 2, 16, MaxSmall / 2, 2 * MaxSmall
+
+// overtakes reports whether a value of this size may pass full links now, and counts it if so.
+func (u *uplink) overtakes(now time.Time, size int64) bool {
+	if size > expressSize || u.express.Delay(batchTime, now) > 0 {
+		return false
+	}
+	rate := min(max(u.carries(time.Second)/expressPart, leastExpress), mostExpress)
+	u.express.Add(time.Duration(size+batchOverhead)*time.Second/time.Duration(rate), now)
+	return true
+}
+
 // linksHaveRoom reports whether the node takes a client's value now. The caller holds the lock.
 func (b *batcher) linksHaveRoom() bool {
 	now, largest := time.Now(), int64(0)
@@ -157,10 +171,13 @@ func (b *batcher) linksHaveRoom() bool {
 	return b.uplink.admits(now, b.queued, largest)
 }
 
+// LongestPause is that between two calls of [Patiently].
+const LongestPause = queueTime
+
 // Patiently calls submit until its error is not [ErrLinksFull]. If ctx ends first, the error is also its cause. The
 // pauses are random, so that old and new values have the same chance.
 func Patiently[T any](ctx context.Context, submit func() (T, error)) (T, error) {
-	for pause := queueTime / 16; ; pause = min(2*pause, queueTime) {
+	for pause := LongestPause / 16; ; pause = min(2*pause, LongestPause) {
 		result, err := submit()
 		if !errors.Is(err, ErrLinksFull) {
 			return result, err
