@@ -116,3 +116,48 @@ func TestFalseAcknowledgementsGainNothing(t *testing.T) {
 		}
 	})
 }
+
+func longer(by time.Duration, fate func(*ack)) func(*ack) {
+	return func(a *ack) { a.trip += by; fate(a) }
+}
+
+// leastWindow returns the smallest window while fate runs.
+func (f *flow) leastWindow(trips, demand int, fate func(*ack)) int {
+	least := math.MaxInt
+	f.run(trips, demand, func(a *ack) { least = min(least, a.window); fate(a) })
+	return least
+}
+
+func TestTheFloorStopsGrowingBeforeAQueueOverflows(t *testing.T) {
+	f := newFlow()
+	f.run(2, math.MaxInt, f.loses(0))
+	before := f.window
+	if f.run(3, math.MaxInt, longer(flowTrip/2, f.loses(0))); f.window > before {
+		t.Errorf("the window grows from %d to %d bytes", before, f.window)
+	}
+}
+
+// Only time tells a standing queue from a longer route.
+func TestLossAfterTheRoundTripHasGrown(t *testing.T) {
+	const demand = 1 << 19
+	for name, c := range map[string]struct {
+		trips int
+		keeps bool
+	}{"a queue": {150, false}, "a route": {1200, true}} {
+		f := newFlow()
+		f.run(20, demand, f.loses(0))
+		f.run(c.trips, demand, longer(2*flowTrip, f.loses(0)))
+		if least := f.leastWindow(20, demand, longer(2*flowTrip, f.loses(0.005))); least >= demand != c.keeps {
+			t.Errorf("%s: the window goes down to %d bytes", name, least)
+		}
+	}
+}
+
+func TestAPathThatBecomesLossyKeepsItsWindow(t *testing.T) {
+	const demand = 1 << 20
+	f := newFlow()
+	f.run(100, demand, f.loses(0))
+	if least := f.leastWindow(30, demand, f.loses(0.01)); least < demand {
+		t.Errorf("the window goes down to %d bytes", least)
+	}
+}

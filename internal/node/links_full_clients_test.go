@@ -33,8 +33,9 @@ func TestStreamsOnFullLinksLockOutNoOtherClient(t *testing.T) {
 		uplink        float64
 		other         string
 	}{
-		"one stream":  {1, 5000, 300e3, "127.0.0.1:2"},
-		"six streams": {6, 1000, 1e6, "192.0.2.1:1"},
+		"one stream":       {1, 5000, 300e3, "127.0.0.1:2"},
+		"six streams":      {6, 1000, 1e6, "192.0.2.1:1"},
+		"the same machine": {6, 1000, 1e6, "127.0.0.1:2"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			testnet.Bubble(t, func(t *testing.T) {

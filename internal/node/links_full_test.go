@@ -75,7 +75,7 @@ func TestNoValueIsRefusedLongAfterTheLinksHaveRecovered(t *testing.T) {
 	}
 }
 
-// A link becomes so thin that two copies of a value need 17 s. Transfers that make progress must not be begun again and again.
+// A link becomes so thin that two copies of a value need a minute. Transfers that make progress must not be begun again and again.
 func TestALargeValueCrossesAThinLink(t *testing.T) {
 	tier.Slow(t)
 	inBubble(t, func(t *testing.T) {
@@ -91,7 +91,9 @@ func TestALargeValueCrossesAThinLink(t *testing.T) {
 		time.Sleep(2 * time.Second)
 		c.network.Limit(30e3, 100*time.Millisecond, 0)
 		began := time.Now()
-		_, err := c.nodes[0].Mempool.Submit(within(t), c.valueOfSize(0, 250_000))
+		ctx, cancel := context.WithTimeout(t.Context(), 5*time.Minute)
+		defer cancel()
+		_, err := c.nodes[0].Mempool.Submit(ctx, c.valueOfSize(0, 900_000))
 		if t.Logf("%v; node 1 has requested %d bytes", time.Since(began), c.nodes[0].peers.Stats().Peers[1].Request.BytesOut); err != nil {
 			t.Error(err)
 		}

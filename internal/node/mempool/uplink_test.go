@@ -1,8 +1,14 @@
 package mempool
 
 import (
+	"context"
+	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
+
+	"abad/internal/node/head"
+	"abad/ledger"
 )
 
 // slowUplink has just needed a second for a batch of 1 MB. Its round trip is *trip.
@@ -49,4 +55,46 @@ func TestLinksDoNotStayFull(t *testing.T) {
 	if full := now.Sub(began); full < stalledAfter || full > stalledAfter+fullFor {
 		t.Errorf("they are full for %v", full)
 	}
+}
+
+// Frames go before pushes, so small batches in them could starve the others.
+func TestFewSmallValuesOvertakeOnFullLinks(t *testing.T) {
+	trip := 100 * time.Millisecond
+	u, now := slowUplink(&trip)
+	for _, express := range []bool{false, true} {
+		if way := u.send(now, &ownBatch{data: make([]byte, 100), pushes: new(pushes), express: express}); (way == inFrame) != express {
+			t.Errorf("express is %t, and the route %d", express, way)
+		}
+	}
+	bytes := 0
+	for range 10_000 {
+		if now = now.Add(time.Millisecond); u.overtakes(now, 4000) {
+			bytes += 4000
+		}
+	}
+	if bytes < 100_000 || bytes > 10*mostExpress || u.overtakes(now.Add(time.Hour), expressSize+1) {
+		t.Errorf("%d bytes overtake in ten seconds, or a large value does", bytes)
+	}
+}
+
+// Peers that do not read a push still request the batch once a header lists it.
+func TestABatchThatDoesNotLeaveIsListed(t *testing.T) {
+	n := newPool(t)
+	own, out := launchOne(t, n, largeValue(1))
+	if err := out.Stored(); err != nil {
+		t.Fatal(err)
+	}
+	synctest.Test(t, func(t *testing.T) {
+		var told atomic.Bool
+		n.conf.Tell = func(context.Context, ledger.In) error { told.Store(true); return nil }
+		n.head, out.Stored = head.New(time.Now()), func() error { return nil }
+		own.pushes = &pushes{quorum: make(chan struct{}), all: make(chan struct{})}
+		go n.followPushes(own, out, false)
+		time.Sleep(listPatience - time.Millisecond)
+		early := told.Load()
+		if time.Sleep(2 * time.Millisecond); early || !told.Load() {
+			t.Errorf("listed before its time: %t; after it: %t", early, told.Load())
+		}
+		own.pushes.settle()
+	})
 }
