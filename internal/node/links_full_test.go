@@ -107,3 +107,12 @@ func BehindAThinLink(t *testing.T, rate float64) *Node {
 	c.network.Limit(rate, 100*time.Millisecond, 0)
 	return c.nodes[0]
 }
+
+// Clients offer twice what thin links carry, in values that are small enough to overtake. The log must keep its pace.
+func TestSmallValuesDoNotChokeThinLinks(t *testing.T) {
+	tier.Slow(t)
+	w := wan{uplinks: 40e3, dead: 1, rate: 40, size: 1000, retry: 3 * time.Second, warmup: 20 * time.Second, length: 40 * time.Second}
+	if r := w.measure(t); r.throughput < 15e3 || r.blocks < 3 {
+		t.Errorf("%.0f bytes and %.1f blocks a second, want 15,000 and 3", r.throughput, r.blocks)
+	}
+}

@@ -111,3 +111,13 @@ func TestOverloadedLinksDeliver(t *testing.T) {
 		}
 	}
 }
+
+// The queues are much shorter than a round trip here, so the windows are often cut.
+func TestOverloadedLongLinksDeliver(t *testing.T) {
+	tier.Slow(t)
+	const uplink, capacity = 1e6, 0.95 * 1e6 * 4 / 3
+	w := wan{delay: 150 * time.Millisecond, uplinks: uplink, rate: 80, size: 32_000, retry: 3 * time.Second, warmup: 15 * time.Second, length: 30 * time.Second}
+	if got := w.measure(t).throughput / capacity; got < 0.45 {
+		t.Errorf("%.2f of the capacity, want 0.45 at least", got)
+	}
+}

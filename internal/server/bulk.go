@@ -134,7 +134,7 @@ func (b *bulk) alike(i int) []batch.Value {
 // submitPatiently is [Server.submit], but tries a full node again until patient ends. It does not wait for a budget,
 // which can take hours.
 func (s *Server) submitPatiently(patient context.Context, w *reply, r *http.Request, b *bulk, own bool, vs []batch.Value) (Ticket, error) {
-	submit := func() (Ticket, error) { return s.submit(r.Context(), sender{w.client, true}, b.came, own, vs...) }
+	submit := func() (Ticket, error) { return s.submit(r.Context(), sender{w.client, byBulk}, b.came, own, vs...) }
 	for {
 		ticket, err := submit()
 		if errors.Is(err, mempool.ErrLinksFull) {

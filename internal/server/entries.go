@@ -115,7 +115,7 @@ func (s *Server) appendEntries(w *reply, r *http.Request, parse func([]byte) (_ 
 	ctx, cancel := context.WithTimeout(r.Context(), wait)
 	defer cancel()
 	enqueue := func(vs []batch.Value) (topics.Ticket, error) {
-		ticket, err := s.whenLinksHaveRoom(ctx, w, body.cost, func() (Ticket, error) { return s.enqueueFairly(sender{w.client, len(vs) > 1}, time.Now(), vs) })
+		ticket, err := s.whenLinksHaveRoom(ctx, w, body.cost, func() (Ticket, error) { return s.enqueueFairly(sender{w.client, byEntry}, time.Now(), vs) })
 		w.taken = w.taken || err == nil
 		return ticket, err
 	}

@@ -23,19 +23,28 @@ func (s *Server) whenLinksHaveRoom(ctx context.Context, w *reply, body *incoming
 			return nil, err
 		}
 		ticket, err := submit()
-		if errors.Is(err, mempool.ErrLinksFull) && held.n == 0 && !held.acquire(body.n) {
+		if errors.Is(err, mempool.ErrLinksFull) && held.n == 0 && !held.acquire(min(body.n, s.held.Limit/2)) { // one body must not fill it
 			return nil, s.held.full(linksFull)
 		}
 		return ticket, err
 	})
 }
 
-// sender is who takes turns. A client's streams and bulk requests count apart from its single values, because all users of this
+// sender is who takes turns. Each of a client's ways to submit counts apart, because all users of this
 // machine, or of a proxy, can be one client.
 type sender struct {
 	client string
-	inBulk bool
+	way    way
 }
+
+type way int
+
+const (
+	byValue way = iota
+	byBulk
+	byStream
+	byEntry
+)
 
 // enqueueFairly gives values to the node, unless it is another sender's turn.
 func (s *Server) enqueueFairly(from sender, came time.Time, vs []batch.Value) (Ticket, error) {

@@ -2,7 +2,9 @@ package server_test
 
 import (
 	"net/http"
+	"net/http/httptest"
 	"regexp"
+	"sort"
 	"strings"
 	"sync"
 	"testing"
@@ -72,4 +74,36 @@ func TestASlowSenderIsEvictedBesideWaitingValues(t *testing.T) {
 			})
 		})
 	}
+}
+
+// One client's bulk request needs as much memory as a request may have. The value of another client can still wait for the links.
+func TestOneWaitingBulkRequestLocksOutNoOtherClient(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := serve(t, func(c *server.Config) {
+			c.Node = clearing{apitest.New(), time.Now().Add(time.Minute)}
+			c.Limits.Bodies = 16 << 20 // the default with 512 MiB of memory
+		})
+		post := func(from, path, body string) *httptest.ResponseRecorder {
+			w, r := httptest.NewRecorder(), httptest.NewRequest("POST", "http://127.0.0.1"+path, strings.NewReader(body))
+			r.RemoteAddr = from
+			s.srv.ServeHTTP(w, r)
+			return w
+		}
+		const most = 9990
+		large := textLines(strings.Repeat("x", 1_000_000))
+		body := func(badLines int) string {
+			return strings.Repeat(large+"\n", 8) + strings.Repeat("{}\n", badLines)
+		}
+		badLines := sort.Search(most, func(i int) bool {
+			return post("192.0.2.1:1", "/v1/bulk?timeout=1ms", body(i+1)).Code == http.StatusRequestEntityTooLarge
+		})
+		var bulk sync.WaitGroup
+		defer bulk.Wait()
+		bulk.Go(func() { post("192.0.2.1:1", "/v1/bulk?timeout=1m", body(badLines)) })
+		time.Sleep(58 * time.Second)
+		began := time.Now()
+		if w := post("192.0.2.2:1", "/v1/values?timeout=10s", strings.Repeat("x", 2000)); w.Code != http.StatusOK {
+			t.Errorf("beside %d bad lines, the other client gets %d after %v: %s", badLines, w.Code, time.Since(began), w.Body)
+		}
+	})
 }

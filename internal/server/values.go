@@ -131,7 +131,7 @@ func (s *Server) enqueue(w *reply, r *http.Request, reserved *reservation, patie
 	if _, err := s.sealers.await(r.Context(), w.client, v); err != nil {
 		return sent, err
 	}
-	submit := func() (Ticket, error) { return s.submit(r.Context(), sender{client: w.client}, came, own, v) }
+	submit := func() (Ticket, error) { return s.submit(r.Context(), sender{w.client, byValue}, came, own, v) }
 	ticket, err := submit()
 	if errors.Is(err, mempool.ErrLinksFull) {
 		began := time.Now()

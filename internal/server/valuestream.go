@@ -191,7 +191,7 @@ func (st *valueStream) enqueue(ctx context.Context, vs ...batch.Value) error {
 				return err
 			}
 		}
-		ticket, err := st.submit(ctx, sender{st.client, true}, st.body.came, st.ownIDs, vs[:min(due, most)]...)
+		ticket, err := st.submit(ctx, sender{st.client, byStream}, st.body.came, st.ownIDs, vs[:min(due, most)]...)
 		if errors.Is(err, mempool.ErrBusy) {
 			ticket, err = st.enqueueLater(ctx, vs[:min(due, most)])
 		}
@@ -243,7 +243,7 @@ func (st *valueStream) tooLarge() *problem {
 func (st *valueStream) enqueueLater(ctx context.Context, vs []batch.Value) (ticket Ticket, err error) {
 	began := time.Now()
 	_ = st.retry(ctx, func() bool {
-		ticket, err = st.submit(ctx, sender{st.client, true}, st.body.came, st.ownIDs, vs...)
+		ticket, err = st.submit(ctx, sender{st.client, byStream}, st.body.came, st.ownIDs, vs...)
 		if over, is := errors.AsType[overdraft](err); is {
 			return time.Since(began)+over.wait > quotaPatience
 		}

@@ -134,7 +134,7 @@ func (b *batcher) submit(came time.Time, vs []batch.Value, record bool) (*Ticket
 func (b *batcher) add(came time.Time, vs []batch.Value, record bool) (*Ticket, error) {
 	allowance, spent := b.budget.allowance(), int64(0)
 	err := b.check(vs[0], allowance)
-	express := errors.Is(err, ErrLinksFull) && b.uplink.overtakes(time.Now(), sizeInBatch(vs[0]))
+	express := errors.Is(err, ErrLinksFull) && b.uplink.overtakes(time.Now(), sizeInBatch(vs[0]), b.ownBytes().unsent)
 	if err != nil && !express {
 		return nil, err
 	}

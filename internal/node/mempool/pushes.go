@@ -14,6 +14,7 @@ import (
 type pushes struct {
 	queued bft.IDSet // peers for which a push is queued or under way
 	served bft.IDSet // peers for which it has left
+	ahead  int       // bytes that were waiting to leave at its launch, its own included
 
 	// These are nil for a batch that went in a frame.
 	quorum chan struct{} // closed when it has left for a quorum, or is in a block, or no push is under way
@@ -100,8 +101,9 @@ func (p *pushes) settle() {
 	}
 }
 
-// listPatience is how long a batch may need to leave before it is listed all the same. Peers may not read.
-const listPatience = 5 * time.Second
+// A batch that has not left is listed all the same after listPatience, because peers may not read. The time that it and those before
+// it need at leastRate bytes per second is added: on thin links, the requests for it would bring many copies.
+const listPatience, leastRate = 5 * time.Second, 8 << 10
 
 // followPushes tells the [uplink] how a batch leaves. When that has left for a quorum, it tells the ledger, unless that was told before.
 func (p *Pool) followPushes(b *ownBatch, out QueuedBatch, told bool) {
@@ -114,7 +116,7 @@ func (p *Pool) followPushes(b *ownBatch, out QueuedBatch, told bool) {
 	}
 	if !told {
 		if out.Stored() == nil { // a 202 waits for that; after an error, the driver must hear of it
-			await(b.pushes.quorum, time.After(listPatience))
+			await(b.pushes.quorum, time.After(listPatience+time.Duration(b.pushes.ahead/leastRate)*time.Second))
 		}
 		if p.batcher.launchedAs(out.Digest) != nil { // a peer may have listed it meanwhile
 			_ = p.conf.Tell(context.Background(), out) // it fails only if the node stops

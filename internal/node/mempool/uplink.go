@@ -17,9 +17,10 @@ import (
 // up and try other nodes, and the links would carry little but copies. So while the links are full, the node takes only what they can
 // get into a block soon. Other values wait with their clients, and cost nothing if these leave.
 const (
-	// The values in no block are at most what the links carry in queueTime, and in the round trips of an epoch.
-	queueTime, epochTrips = 250 * time.Millisecond, 2
-	// What has not left for all peers is at most what they carry in trailTime. Otherwise the faster links would crowd out a slower one, whose
+	// What has not left for a quorum is at most what the links carry in queueTime. For the values in no block, add the round trips of
+	// an epoch that has to repair some losses.
+	queueTime, epochTrips = 250 * time.Millisecond, 6
+	// What has not left for all peers is at most what they carry in trailTime and a round trip. Otherwise the faster links would crowd out a slower one, whose
 	// peer would fall behind. A batch counts for twice that time at most, so a peer that never reads can halve the rate, but no more.
 	trailTime = 2 * queueTime
 	// leastQueue is how many bytes they may have however slow the links are.
@@ -79,11 +80,10 @@ func (u *uplink) send(now time.Time, own *ownBatch) route {
 	u.count(now)
 	own.pushes.quorum, own.pushes.all = make(chan struct{}), make(chan struct{})
 	u.pushing = append(u.pushing, pushedBatch{own, now})
-	ahead := 0
 	for _, b := range u.pushing {
-		ahead += len(b.data)
+		own.pushes.ahead += len(b.data)
 	}
-	if own.urgent || !full && int64(ahead) <= max(overtakenBytes, u.carries(overtakenTime)) {
+	if own.urgent || !full && int64(own.pushes.ahead) <= max(overtakenBytes, u.carries(overtakenTime)) {
 		return besideHeader
 	}
 	return beforeHeader
@@ -129,15 +129,18 @@ func (u *uplink) batchSize(now time.Time) int64 {
 	return max(u.carries(batchTime), leastQueue/2)
 }
 
-// admits reports whether full links have room for another value while so many bytes are in no block. The largest value among
-// these does not count, so that it does not keep out small ones.
-func (u *uplink) admits(now time.Time, queued, largest int64) bool {
+// ownBytes describes the values that are in no block.
+type ownBytes struct{ queued, unsent, largest int64 }
+
+// admits reports whether full links have room for another value. The largest one does not count, so that it does not keep out small ones.
+func (u *uplink) admits(now time.Time, b ownBytes) bool {
 	trip, trailing := u.trip(), int64(0)
 	for _, own := range u.trailing {
-		trailing, largest = trailing+int64(len(own.data)), max(largest, own.largest)
+		trailing, b.largest = trailing+int64(len(own.data)), max(b.largest, own.largest)
 	}
-	within := func(bytes int64, d time.Duration) bool { return bytes < max(u.carries(d), leastQueue) }
-	if trip == 0 || within(queued-largest, queueTime+epochTrips*trip) && within(trailing-largest, trailTime) { // an outage is no overload
+	within := func(bytes int64, d time.Duration) bool { return bytes-b.largest < max(u.carries(d), leastQueue) }
+	room := within(b.unsent, queueTime) && within(b.queued, queueTime+epochTrips*trip) && within(trailing, trailTime+trip)
+	if room || trip == 0 { // an outage is no overload
 		return true
 	}
 	if now.Sub(u.changed) < stalledAfter {
@@ -149,9 +152,12 @@ func (u *uplink) admits(now time.Time, queued, largest int64) bool {
 // One burst can fill the links for minutes. So small values may overtake it, with a part of the links' rate, within bounds in bytes per second.
 const expressSize, expressPart, leastExpress, mostExpress = MaxSmall / 2, 16, MaxSmall / 2, 2 * MaxSmall
 
-// overtakes reports whether a value of this size may pass full links now, and counts it if so.
-func (u *uplink) overtakes(now time.Time, size int64) bool {
-	if size > expressSize || u.express.Delay(batchTime, now) > 0 {
+// A burst is more than the links carry in burstTime, and more than leastBurst bytes. Steady overload never queues that much.
+const burstTime, leastBurst = 2 * time.Second, 8 * leastQueue
+
+// overtakes reports whether a value of this size may pass so many unsent bytes now, and counts it if so.
+func (u *uplink) overtakes(now time.Time, size, unsent int64) bool {
+	if size > expressSize || unsent <= max(u.carries(burstTime), leastBurst) || u.express.Delay(batchTime, now) > 0 {
 		return false
 	}
 	rate := min(max(u.carries(time.Second)/expressPart, leastExpress), mostExpress)
@@ -161,14 +167,19 @@ func (u *uplink) overtakes(now time.Time, size int64) bool {
 
 // linksHaveRoom reports whether the node takes a client's value now. The caller holds the lock.
 func (b *batcher) linksHaveRoom() bool {
-	now, largest := time.Now(), int64(0)
-	if !b.uplink.isFull(now) {
-		return true
-	}
+	now := time.Now()
+	return !b.uplink.isFull(now) || b.uplink.admits(now, b.ownBytes())
+}
+
+func (b *batcher) ownBytes() ownBytes {
+	sum := ownBytes{queued: b.queued, unsent: b.queued}
 	for _, own := range b.packed {
-		largest = max(largest, own.largest)
+		sum.unsent, sum.largest = sum.unsent-int64(len(own.data)), max(sum.largest, own.largest)
 	}
-	return b.uplink.admits(now, b.queued, largest)
+	for _, own := range b.uplink.pushing {
+		sum.unsent += int64(len(own.data))
+	}
+	return sum
 }
 
 // LongestPause is that between two calls of [Patiently].

@@ -23,20 +23,23 @@ func slowUplink(trip *time.Duration) (u *uplink, now time.Time) {
 
 func TestWhatFullLinksAdmit(t *testing.T) {
 	for name, c := range map[string]struct {
-		trip                      time.Duration
-		queued, largest, trailing int64
-		want                      bool
+		trip     time.Duration
+		own      ownBytes
+		trailing int64
+		want     bool
 	}{
-		"what they carry soon":         {100 * time.Millisecond, 440_000, 0, 0, true},
-		"more than that":               {100 * time.Millisecond, 460_000, 0, 0, false},
-		"the same on longer links":     {300 * time.Millisecond, 460_000, 0, 0, true},
-		"beside one large value":       {100 * time.Millisecond, 1_400_000, 1_000_000, 0, true},
-		"while a peer is far behind":   {100 * time.Millisecond, 0, 0, 510_000, false},
-		"while too few peers are left": {0, 30_000_000, 0, 0, true},
+		"what they carry soon":            {100 * time.Millisecond, ownBytes{queued: 840_000, unsent: 240_000}, 0, true},
+		"more is unsent":                  {100 * time.Millisecond, ownBytes{queued: 260_000, unsent: 260_000}, 0, false},
+		"more is in no block":             {100 * time.Millisecond, ownBytes{queued: 860_000}, 0, false},
+		"the same on longer links":        {300 * time.Millisecond, ownBytes{queued: 860_000}, 0, true},
+		"beside one large value":          {100 * time.Millisecond, ownBytes{1_400_000, 1_200_000, 1_000_000}, 0, true},
+		"while a peer is far behind":      {100 * time.Millisecond, ownBytes{}, 610_000, false},
+		"while it is a round trip behind": {300 * time.Millisecond, ownBytes{}, 610_000, true},
+		"while too few peers are left":    {0, ownBytes{queued: 30_000_000}, 0, true},
 	} {
 		u, now := slowUplink(&c.trip)
 		u.trailing = []*ownBatch{{data: make([]byte, c.trailing)}}
-		if !u.isFull(now) || u.admits(now, c.queued, c.largest) != c.want {
+		if !u.isFull(now) || u.admits(now, c.own) != c.want {
 			t.Errorf("%s: want %t", name, c.want)
 		}
 	}
@@ -50,7 +53,7 @@ func TestLinksDoNotStayFull(t *testing.T) {
 	}
 	began := now
 	for ; u.isFull(now) && now.Sub(began) < time.Hour; now = now.Add(time.Second) {
-		u.admits(now, 30_000_000, 0) // the log stands still, and clients keep trying
+		u.admits(now, ownBytes{queued: 30_000_000}) // the log stands still, and clients keep trying
 	}
 	if full := now.Sub(began); full < stalledAfter || full > stalledAfter+fullFor {
 		t.Errorf("they are full for %v", full)
@@ -68,16 +71,16 @@ func TestFewSmallValuesOvertakeOnFullLinks(t *testing.T) {
 	}
 	bytes := 0
 	for range 10_000 {
-		if now = now.Add(time.Millisecond); u.overtakes(now, 4000) {
+		if now = now.Add(time.Millisecond); u.overtakes(now, 4000, 30_000_000) {
 			bytes += 4000
 		}
 	}
-	if bytes < 100_000 || bytes > 10*mostExpress || u.overtakes(now.Add(time.Hour), expressSize+1) {
+	if bytes < 100_000 || bytes > 10*mostExpress || u.overtakes(now.Add(time.Hour), expressSize+1, 30_000_000) {
 		t.Errorf("%d bytes overtake in ten seconds, or a large value does", bytes)
 	}
 }
 
-// Peers that do not read a push still request the batch once a header lists it.
+// Peers that do not read a push still request the batch once a header lists it. But first it gets the time that a thin link needs.
 func TestABatchThatDoesNotLeaveIsListed(t *testing.T) {
 	n := newPool(t)
 	own, out := launchOne(t, n, largeValue(1))
@@ -88,9 +91,12 @@ func TestABatchThatDoesNotLeaveIsListed(t *testing.T) {
 		var told atomic.Bool
 		n.conf.Tell = func(context.Context, ledger.In) error { told.Store(true); return nil }
 		n.head, out.Stored = head.New(time.Now()), func() error { return nil }
-		own.pushes = &pushes{quorum: make(chan struct{}), all: make(chan struct{})}
+		own.pushes = new(pushes)
+		var u uplink
+		u.send(time.Now(), &ownBatch{data: make([]byte, 100*leastRate), pushes: new(pushes)})
+		u.send(time.Now(), own)
 		go n.followPushes(own, out, false)
-		time.Sleep(listPatience - time.Millisecond)
+		time.Sleep(listPatience + 101*time.Second - time.Millisecond)
 		early := told.Load()
 		if time.Sleep(2 * time.Millisecond); early || !told.Load() {
 			t.Errorf("listed before its time: %t; after it: %t", early, told.Load())
