@@ -17,6 +17,7 @@ func TestRandomLossCostsFewDelays(t *testing.T) {
 	}{
 		"large values":     {wan{rate: 100, size: 32_000, loss: 0.001}, 3.8},
 		"more loss":        {wan{rate: 200, size: 8000, loss: 0.01}, 6.5},
+		"jitter":           {wan{rate: 200, size: 8000, loss: 0.01, jitter: 10 * time.Millisecond}, 20}, // 6 to 11, and 60 without the floor
 		"a dead node":      {wan{rate: 200, size: 8000, loss: 0.01, dead: 1}, 10},
 		"a fifth is lost":  {wan{rate: 20, loss: 0.2}, 12},
 		"a short outage":   {wan{rate: 100, size: 32_000, outage: 50 * time.Millisecond}, 3.8},
