@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"abad/internal/node/head"
+	"abad/internal/testnet"
 	"abad/ledger"
 )
 
@@ -83,7 +84,7 @@ func TestFewSmallValuesOvertakeOnFullLinks(t *testing.T) {
 // Peers that do not read a push still request the batch once a header lists it. But first it gets the time that a thin link needs.
 func TestABatchThatDoesNotLeaveIsListed(t *testing.T) {
 	n := newPool(t)
-	own, out := launchOne(t, n, largeValue(1))
+	_, out := launchOne(t, n, testnet.Value(1)) // a small one, which nothing follows yet
 	if err := out.Stored(); err != nil {
 		t.Fatal(err)
 	}
@@ -91,7 +92,7 @@ func TestABatchThatDoesNotLeaveIsListed(t *testing.T) {
 		var told atomic.Bool
 		n.conf.Tell = func(context.Context, ledger.In) error { told.Store(true); return nil }
 		n.head, out.Stored = head.New(time.Now()), func() error { return nil }
-		own.pushes = new(pushes)
+		own := &ownBatch{data: make([]byte, MaxSmall+1), pushes: new(pushes)}
 		var u uplink
 		u.send(time.Now(), &ownBatch{data: make([]byte, 100*leastRate), pushes: new(pushes)})
 		u.send(time.Now(), own)
