@@ -8,6 +8,9 @@ import (
 	"testing"
 	"time"
 
+	"golang.org/x/sync/errgroup"
+
+	"abad/batch"
 	"abad/bft"
 	"abad/internal/node/mempool"
 	"abad/internal/tier"
@@ -115,4 +118,35 @@ func TestSmallValuesDoNotChokeThinLinks(t *testing.T) {
 	if r := w.measure(t); r.throughput < 15e3 || r.blocks < 3 {
 		t.Errorf("%.0f bytes and %.1f blocks a second, want 15,000 and 3", r.throughput, r.blocks)
 	}
+}
+
+// Node 3 votes, but reads no pushes, and node 2 is cut off from node 0. So batches leave for no quorum, and no peer opens an epoch for them.
+func TestABurstThatOnlyOnePeerReads(t *testing.T) {
+	tier.Slow(t)
+	inBubble(t, func(t *testing.T) {
+		c := quietCluster(t, 0, 1, 2)
+		c.confs[3].hooks.deaf = true
+		c.start(3)
+		c.submitAll(0, 1, 0)
+		c.network.Partition(func(from, to int) bool { return from == 0 && to == 2 || from == 2 && to == 0 })
+		for burst := range 2 { // the first one fills the windows of node 3
+			time.Sleep(20 * time.Second)
+			var values []batch.Value
+			for range 30 {
+				values = append(values, c.valueOfSize(0, 1_000_000))
+			}
+			began := time.Now()
+			var clients errgroup.Group
+			for _, v := range values {
+				clients.Go(func() error {
+					_, err := c.nodes[0].Mempool.Submit(t.Context(), v)
+					return err
+				})
+			}
+			err := clients.Wait()
+			if t.Log(time.Since(began)); err != nil || time.Since(began) > time.Minute {
+				t.Errorf("burst %d takes %v: %v", burst, time.Since(began), err)
+			}
+		}
+	})
 }

@@ -171,6 +171,10 @@ func (n *Node) linking() net.Config {
 			if why := n.Halted(); why != nil {
 				return why
 			}
+			if c.hooks.deaf {
+				<-ctx.Done()
+				return context.Cause(ctx)
+			}
 			return n.Mempool.Push(ctx, from, head, size, body)
 		},
 		OnPushBegins: func(from bft.ID, head []byte) func() { return n.Mempool.PushBegins(from, head) },

@@ -359,7 +359,7 @@ func (b *batcher) landed(d bft.Hash, height uint64) (*ownBatch, bool) {
 		return nil, false
 	}
 	delete(b.packed, d)
-	closeOnce(own.pushes.quorum)
+	own.pushes.release()
 	b.queued -= int64(len(own.data))
 	b.waiting.Add(-int64(len(own.submitted)))
 	b.load.place(b.self, own.sealed, height)

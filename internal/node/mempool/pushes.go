@@ -14,9 +14,9 @@ import (
 type pushes struct {
 	queued bft.IDSet // peers for which a push is queued or under way
 	served bft.IDSet // peers for which it has left
-	ahead  int       // bytes that were waiting to leave at its launch, its own included
 
 	// These are nil for a batch that went in a frame.
+	first  chan struct{} // closed when it has left for a peer, or with quorum
 	quorum chan struct{} // closed when it has left for a quorum, or is in a block, or no push is under way
 	all    chan struct{} // closed when no push is under way
 }
@@ -87,23 +87,30 @@ func (b *batcher) pushEnded(state *pushes, id bft.ID, served bool, q bft.Quorum)
 	defer b.mu.Unlock()
 	if state.queued.Remove(id); served {
 		state.served.Add(id)
+		closeOnce(state.first)
 	}
 	if state.served.Len()+1 >= q.Wait() {
-		closeOnce(state.quorum)
+		state.release()
 	}
 	state.settle()
 }
 
+// release ends the waits of a batch for its quorum.
+func (p *pushes) release() {
+	closeOnce(p.first)
+	closeOnce(p.quorum)
+}
+
 func (p *pushes) settle() {
 	if p.queued.Len() == 0 {
-		closeOnce(p.quorum)
+		p.release()
 		closeOnce(p.all)
 	}
 }
 
-// A batch that has not left is listed all the same after listPatience, because peers may not read. The time that it and those before
-// it need at leastRate bytes per second is added: on thin links, the requests for it would bring many copies.
-const listPatience, leastRate = 5 * time.Second, 8 << 10
+// Once a batch has left for one peer, the others get listPatience, plus listTimes the time that it took. Then it is listed all the same,
+// because they may never read. On thin links, an earlier header would make them request many copies.
+const listPatience, listTimes = 5 * time.Second, 4
 
 // followPushes tells the [uplink] how a batch leaves. When that has left for a quorum, it tells the ledger, unless that was told before.
 func (p *Pool) followPushes(b *ownBatch, out QueuedBatch, told bool) {
@@ -114,9 +121,10 @@ func (p *Pool) followPushes(b *ownBatch, out QueuedBatch, told bool) {
 		case <-p.head.Stopped():
 		}
 	}
-	if !told {
+	if began := time.Now(); !told {
 		if out.Stored() == nil { // a 202 waits for that; after an error, the driver must hear of it
-			await(b.pushes.quorum, time.After(listPatience+time.Duration(b.pushes.ahead/leastRate)*time.Second))
+			await(b.pushes.first, nil)
+			await(b.pushes.quorum, time.After(listPatience+listTimes*time.Since(began)))
 		}
 		if p.batcher.launchedAs(out.Digest) != nil { // a peer may have listed it meanwhile
 			_ = p.conf.Tell(context.Background(), out) // it fails only if the node stops

@@ -30,7 +30,8 @@ const (
 	// The links are full once a batch has needed slowPush to leave, and until no value has had to wait for fullFor. So a
 	// single burst is taken whole.
 	slowPush, fullFor = 2 * queueTime, 3 * time.Second
-	// stalledAfter is for how long they stay full while no batch leaves. Then the log waits for something else.
+	// stalledAfter is for how long they stay full while no batch leaves. Then the log waits for something else. A shorter outage
+	// does not open them: congestion itself can make a link reconnect, and all waiting values would come in meanwhile.
 	stalledAfter = 10 * time.Second
 	// rateMemory is over about how much time the links' rate is measured.
 	rateMemory = time.Second
@@ -78,12 +79,13 @@ func (u *uplink) send(now time.Time, own *ownBatch) route {
 		return inFrame
 	}
 	u.count(now)
-	own.pushes.quorum, own.pushes.all = make(chan struct{}), make(chan struct{})
+	own.pushes.first, own.pushes.quorum, own.pushes.all = make(chan struct{}), make(chan struct{}), make(chan struct{})
 	u.pushing = append(u.pushing, pushedBatch{own, now})
+	ahead := 0
 	for _, b := range u.pushing {
-		own.pushes.ahead += len(b.data)
+		ahead += len(b.data)
 	}
-	if own.urgent || !full && int64(own.pushes.ahead) <= max(overtakenBytes, u.carries(overtakenTime)) {
+	if own.urgent || !full && int64(ahead) <= max(overtakenBytes, u.carries(overtakenTime)) {
 		return besideHeader
 	}
 	return beforeHeader
@@ -101,6 +103,9 @@ func (u *uplink) left(now time.Time, own *ownBatch) {
 // count adds the time for which batches were waiting to leave.
 func (u *uplink) count(now time.Time) {
 	passed := now.Sub(u.changed).Seconds()
+	if len(u.pushing) == 0 && u.isFull(now) { // or after a pause, a batch that fits into QUIC's window would set the rate
+		passed = 0
+	}
 	fade := math.Exp(-passed / rateMemory.Seconds())
 	u.bytes, u.busy, u.changed = u.bytes*fade, u.busy*fade, now
 	if len(u.pushing) > 0 {
@@ -110,10 +115,10 @@ func (u *uplink) count(now time.Time) {
 
 // isFull reports whether the links have lately carried less than was submitted.
 func (u *uplink) isFull(now time.Time) bool {
-	if len(u.pushing) > 0 && now.Sub(u.pushing[0].began) > slowPush {
+	if len(u.pushing) > 0 && now.Sub(u.pushing[0].began) > slowPush && u.trip != nil && u.trip() > 0 { // an outage is no overload
 		u.fullUntil = now.Add(fullFor)
 	}
-	return u.trip != nil && now.Before(u.fullUntil)
+	return now.Before(u.fullUntil)
 }
 
 // carries returns how many bytes the links carry in a time.
@@ -140,13 +145,10 @@ func (u *uplink) admits(now time.Time, b ownBytes) bool {
 	}
 	within := func(bytes int64, d time.Duration) bool { return bytes-b.largest < max(u.carries(d), leastQueue) }
 	room := within(b.unsent, queueTime) && within(b.queued, queueTime+epochTrips*trip) && within(trailing, trailTime+trip)
-	if room || trip == 0 { // an outage is no overload
-		return true
-	}
-	if now.Sub(u.changed) < stalledAfter {
+	if !room && now.Sub(u.changed) < stalledAfter {
 		u.fullUntil = now.Add(fullFor)
 	}
-	return false
+	return room
 }
 
 // One burst can fill the links for minutes. So small values may overtake it, with a part of the links' rate, within bounds in bytes per second.

@@ -7,6 +7,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"abad/bft"
 	"abad/internal/node/head"
 	"abad/internal/testnet"
 	"abad/ledger"
@@ -36,7 +37,6 @@ func TestWhatFullLinksAdmit(t *testing.T) {
 		"beside one large value":          {100 * time.Millisecond, ownBytes{1_400_000, 1_200_000, 1_000_000}, 0, true},
 		"while a peer is far behind":      {100 * time.Millisecond, ownBytes{}, 610_000, false},
 		"while it is a round trip behind": {300 * time.Millisecond, ownBytes{}, 610_000, true},
-		"while too few peers are left":    {0, ownBytes{queued: 30_000_000}, 0, true},
 	} {
 		u, now := slowUplink(&c.trip)
 		u.trailing = []*ownBatch{{data: make([]byte, c.trailing)}}
@@ -58,6 +58,38 @@ func TestLinksDoNotStayFull(t *testing.T) {
 	}
 	if full := now.Sub(began); full < stalledAfter || full > stalledAfter+fullFor {
 		t.Errorf("they are full for %v", full)
+	}
+}
+
+// A link that reconnects must not let all waiting values in. But an outage is no overload, even if a push hangs.
+func TestFullLinksOpenLateInAnOutage(t *testing.T) {
+	trip := 100 * time.Millisecond
+	u, now := slowUplink(&trip)
+	u.send(now, &ownBatch{data: make([]byte, 1e6), pushes: new(pushes)})
+	trip = 0
+	began := now
+	for u.isFull(now) && !u.admits(now, ownBytes{queued: 30_000_000}) && now.Sub(began) < time.Hour {
+		now = now.Add(time.Second)
+	}
+	if refused := now.Sub(began); refused < stalledAfter || refused > stalledAfter+fullFor {
+		t.Errorf("values wait for %v", refused)
+	}
+}
+
+// While full links wait for a block, nothing is pushed. The next small batch leaves at once, because it fits into QUIC's window.
+func TestAPauseDoesNotInflateTheRate(t *testing.T) {
+	trip := 100 * time.Millisecond
+	u, now := slowUplink(&trip)
+	before := u.carries(time.Second)
+	for range 9 {
+		now = now.Add(time.Second)
+		u.admits(now, ownBytes{queued: 30_000_000})
+	}
+	own := &ownBatch{data: make([]byte, 8000), pushes: new(pushes)}
+	u.send(now, own)
+	u.left(now, own)
+	if rate := u.carries(time.Second); rate > before*11/10 {
+		t.Errorf("the rate went from %d to %d", before, rate)
 	}
 }
 
@@ -88,20 +120,26 @@ func TestABatchThatDoesNotLeaveIsListed(t *testing.T) {
 	if err := out.Stored(); err != nil {
 		t.Fatal(err)
 	}
+	four, err := bft.NewQuorum(4)
+	if err != nil {
+		t.Fatal(err)
+	}
 	synctest.Test(t, func(t *testing.T) {
 		var told atomic.Bool
 		n.conf.Tell = func(context.Context, ledger.In) error { told.Store(true); return nil }
 		n.head, out.Stored = head.New(time.Now()), func() error { return nil }
 		own := &ownBatch{data: make([]byte, MaxSmall+1), pushes: new(pushes)}
 		var u uplink
-		u.send(time.Now(), &ownBatch{data: make([]byte, 100*leastRate), pushes: new(pushes)})
 		u.send(time.Now(), own)
+		own.pushes.queued.Add(2)
 		go n.followPushes(own, out, false)
-		time.Sleep(listPatience + 101*time.Second - time.Millisecond)
+		time.Sleep(time.Minute)
+		n.batcher.pushEnded(own.pushes, 1, true, four)
+		time.Sleep(listPatience + listTimes*time.Minute - time.Millisecond)
 		early := told.Load()
 		if time.Sleep(2 * time.Millisecond); early || !told.Load() {
 			t.Errorf("listed before its time: %t; after it: %t", early, told.Load())
 		}
-		own.pushes.settle()
+		n.batcher.pushEnded(own.pushes, 2, false, four)
 	})
 }
