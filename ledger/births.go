@@ -75,6 +75,7 @@ type Newer struct {
 	Blocks uint64        // how many it has, or can have
 	Values int           // how many it can have
 	Share  int           // a node's part of these, at least 1
+	Orphan int           // for how many of a node's values its peers have room in their shares, even during a flood; at least 1
 	Used   int           // how much of this node's share is spoken for, also by batches from before a restart
 	Span   time.Duration // for how long the log remembers everything
 	After  uint64        // times up to this one are older
@@ -93,7 +94,7 @@ func (m *Machine) Newer() Newer {
 	if newer.Crowded = mem.young() >= max(1, newer.Values); older > 0 {
 		newer.Blocks, newer.After = uint64(len(mem.epochs)-older), mem.epochs[older-1].wall+mem.limits.Skew
 	}
-	newer.Used = m.usedShare()
+	newer.Used, newer.Orphan = m.usedShare(), m.orphanRoom()
 	return newer
 }
 

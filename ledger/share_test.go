@@ -160,6 +160,39 @@ func TestAHeaderLeavesRoomForOthers(t *testing.T) {
 	}
 }
 
+// Otherwise a distant node's small batches could keep a larger one out until its ids expire.
+func TestOrphansOfAnAuthorKeepTheirOrder(t *testing.T) {
+	l := newLone(t, 4)
+	l.of(3, 6) // it needs a turn, so nothing waits for it
+	first, second := l.of(3, 3), l.of(3, 3)
+	third, other := l.of(3, 1), l.of(1, 1)
+	l.crowd()
+	l.block(0)
+	l.up = bft.IDSet{}
+	if got, want := l.propose(3).Batches, []bft.Hash{first, other}; !slices.Equal(got, want) {
+		t.Errorf("the header lists %v, want %v; %v and %v must wait", got, want, second, third)
+	}
+}
+
+// Nodes make no larger batches. If one did not fit, its values could expire while later ones get in.
+func TestAnOrphanOfThePromisedSizeFits(t *testing.T) {
+	for _, values := range []int{92, 320, 2000, 20_000} {
+		w := newLimited(t, 4, 1, Limits{Values: values})
+		l := lone{w.ledger(0), w}
+		l.leaders = 4
+		for range l.slack() {
+			l.of(3, 1)
+		}
+		orphan := l.of(1, l.Newer().Orphan)
+		l.crowd()
+		l.block(0)
+		l.up = bft.IDSet{}
+		if !slices.Contains(l.propose(3).Batches, orphan) {
+			t.Errorf("with a memory of %d values, an orphan of %d is not listed", values, l.Newer().Orphan)
+		}
+	}
+}
+
 func TestOrphansBeyondTheSlackUseTheShare(t *testing.T) {
 	l := newLone(t, 4)
 	l.proposed(l.epoch(1), Header{Batches: []bft.Hash{l.of(0, 1), l.of(3, 15)}})

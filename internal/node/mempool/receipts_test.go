@@ -67,7 +67,7 @@ func TestStoredOfANodeThatStops(t *testing.T) {
 
 // A value can wait for its batch to be stored, or its client for a timeout. What counts for a 202 is the log at the end of that wait.
 func TestStoredGoesByTheLogAsItIsThen(t *testing.T) {
-	calm, crowded := ledger.Newer{Blocks: 100, Share: 10}, ledger.Newer{Blocks: 100, Share: 10, Crowded: true}
+	calm, crowded := ledger.Newer{Blocks: 100, Share: 10, Orphan: 10}, ledger.Newer{Blocks: 100, Share: 10, Orphan: 10, Crowded: true}
 	for name, c := range map[string]struct {
 		meanwhile func(*Pool)
 		want      error

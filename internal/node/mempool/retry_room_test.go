@@ -36,7 +36,7 @@ func TestQueuedRetriesCountInANewSpan(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		const share, each = 16_000, 1000
 		b := newBatcher(Limits{}.WithDefaults(), newSealedLoad(true), 0)
-		b.expiry.Store(&expiry{newer: ledger.Newer{Share: share, Span: 5 * time.Second, Crowded: true}})
+		b.expiry.Store(&expiry{newer: ledger.Newer{Share: share, Orphan: share, Span: 5 * time.Second, Crowded: true}})
 		for range share / each {
 			b.requeue(acceptedBatch(each, 0))
 		}
@@ -62,7 +62,7 @@ func TestARetryWithRoomDoesNotWaitBehindHeldValues(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		const share = 10
 		b := newBatcher(Limits{}.WithDefaults(), newSealedLoad(true), 0)
-		b.expiry.Store(&expiry{newer: ledger.Newer{Share: share, Span: 5 * time.Second, Crowded: true}})
+		b.expiry.Store(&expiry{newer: ledger.Newer{Share: share, Orphan: share, Span: 5 * time.Second, Crowded: true}})
 		b.requeue(acceptedBatch(share, 0))
 		sendAndLand(b) // the try that a block skips
 		for range 5 {

@@ -52,7 +52,7 @@ func TestSlowBlocksTakeAWholeShare(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		const share, span, tick, ticksToLand, trips = 16_000, 5 * time.Second, 100 * time.Millisecond, 60, 20
 		b := newBatcher(Limits{}.WithDefaults(), newSealedLoad(true), 0)
-		b.expiry.Store(&expiry{newer: ledger.Newer{Share: share, Span: span, Crowded: true}})
+		b.expiry.Store(&expiry{newer: ledger.Newer{Share: share, Orphan: share, Span: span, Crowded: true}})
 		lands := map[int][]bft.Hash{}
 		sent := 0
 		for now := range trips * ticksToLand {

@@ -27,11 +27,13 @@ func (e *expiry) most() int {
 	return e.newer.Share
 }
 
-// leastOrphan is [expiry.mostOrphaned] in the largest cluster.
-const leastOrphan = 512
-
 // mostOrphaned returns for how many of this node's values its peers have room in their own shares, even during a flood.
-func (e *expiry) mostOrphaned() int { return min(e.most(), max(e.most()/16, leastOrphan)) }
+func (e *expiry) mostOrphaned() int {
+	if e == nil {
+		return math.MaxInt
+	}
+	return e.newer.Orphan
+}
 
 // wait returns how long a batch must wait. A block can end the wait sooner.
 func (s *share) wait(e *expiry, own *ownBatch) time.Duration {

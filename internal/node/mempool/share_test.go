@@ -14,7 +14,7 @@ import (
 func TestAFloodGetsItsShare(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		b := newBatcher(Limits{}.WithDefaults(), newSealedLoad(true), 0)
-		b.expiry.Store(&expiry{newer: ledger.Newer{Share: 10}})
+		b.expiry.Store(&expiry{newer: ledger.Newer{Share: 10, Orphan: 10}})
 		for i := range 45 {
 			if _, err := b.enqueue(time.Now(), batch.Value{ID: batch.ValueID{15: byte(i)}, Payload: []byte("v")}); err != nil {
 				t.Fatal(err)
@@ -38,14 +38,14 @@ func TestAFloodGetsItsShare(t *testing.T) {
 		sends("at first", 10)
 		sends("before a block", 0)
 		b.landed(bft.Hash{}, 1)
-		b.expiry.Store(&expiry{newer: ledger.Newer{Share: 10, Crowded: true, Span: time.Second}})
+		b.expiry.Store(&expiry{newer: ledger.Newer{Share: 10, Orphan: 10, Crowded: true, Span: time.Second}})
 		sends("when the memory is crowded", 10)
 		b.landed(bft.Hash{}, 2)
 		sends("right after that", 0)
 		time.Sleep(time.Second)
 		sends("a span later", 10)
 		b.landed(bft.Hash{}, 3)
-		b.expiry.Store(&expiry{newer: ledger.Newer{Share: 10}})
+		b.expiry.Store(&expiry{newer: ledger.Newer{Share: 10, Orphan: 10}})
 		sends("when there is room again", 10)
 		if _, err := b.enqueueRecord(time.Now(), batch.Value{ID: batch.ValueID{1}, Payload: []byte("vote")}); err != nil {
 			t.Fatal(err)
@@ -65,7 +65,7 @@ func TestAFloodDoesNotRideWithRecords(t *testing.T) {
 		"crowded memory": {piece: 1, crowded: true},
 	} {
 		b := newBatcher(Limits{}.WithDefaults(), newSealedLoad(true), 0)
-		b.expiry.Store(&expiry{newer: ledger.Newer{Share: 10, Crowded: c.crowded, Span: time.Hour}})
+		b.expiry.Store(&expiry{newer: ledger.Newer{Share: 10, Orphan: 10, Crowded: c.crowded, Span: time.Hour}})
 		const records = 5
 		for range records {
 			if _, err := b.enqueueRecord(time.Now(), batch.Value{Payload: []byte("vote")}); err != nil {
@@ -94,10 +94,10 @@ func TestAFloodDoesNotRideWithRecords(t *testing.T) {
 // A node whose headers are left out depends on the room that its peers have for orphans.
 func TestBatchesAndPromisesFitAsOrphans(t *testing.T) {
 	b := newBatcher(Limits{}.WithDefaults(), newSealedLoad(true), 0)
-	b.expiry.Store(&expiry{newer: ledger.Newer{Share: 16_000}})
+	b.expiry.Store(&expiry{newer: ledger.Newer{Share: 160, Orphan: 10}})
 	b.leftOut.Store(true)
-	values := slices.Repeat([]batch.Value{{Payload: []byte("v")}}, 1001)
-	if ticket, err := b.enqueue(time.Now(), values...); err != nil || ticket.Len() != 1000 || b.stranded() {
+	values := slices.Repeat([]batch.Value{{Payload: []byte("v")}}, 11)
+	if ticket, err := b.enqueue(time.Now(), values...); err != nil || ticket.Len() != 10 || b.stranded() {
 		t.Fatalf("a batch has %d values, stranded: %t, %v", ticket.Len(), b.stranded(), err)
 	}
 	if _, err := b.enqueue(time.Now(), values[0]); err != nil || !b.stranded() {

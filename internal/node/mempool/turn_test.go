@@ -24,7 +24,7 @@ func newTurnPool(t *testing.T) turnPool {
 }
 
 func (p turnPool) setCrowded(crowded bool) {
-	p.batcher.expiry.Store(&expiry{newer: ledger.Newer{Blocks: 100, Share: 10, Span: time.Minute, Crowded: crowded}})
+	p.batcher.expiry.Store(&expiry{newer: ledger.Newer{Blocks: 100, Share: 10, Orphan: 10, Span: time.Minute, Crowded: crowded}})
 }
 
 // value has the present time in its id.
@@ -106,7 +106,7 @@ func (p turnPool) drain() (sent []string) {
 // A 202 rests on the few values that were ahead at the time. Behind a later flood, the id would expire.
 func TestAnAcceptedValueKeepsItsTurn(t *testing.T) {
 	b := newBatcher(Limits{}.WithDefaults(), newSealedLoad(true), 0)
-	b.expiry.Store(&expiry{newer: ledger.Newer{Share: 10}})
+	b.expiry.Store(&expiry{newer: ledger.Newer{Share: 10, Orphan: 10}})
 	for range 15 {
 		if _, err := b.enqueue(time.Now(), batch.Value{Payload: []byte("flood")}); err != nil {
 			t.Fatal(err)
