@@ -75,7 +75,7 @@ type Newer struct {
 	Blocks uint64        // how many it has, or can have
 	Values int           // how many it can have
 	Share  int           // a node's part of these, at least 1
-	Orphan int           // for how many of a node's values its peers have room in their shares, even during a flood; at least 1
+	Orphan int           // for how many of a node's values its peers have room in their shares, even during another member's flood; at least 1
 	Used   int           // how much of this node's share is spoken for, also by batches from before a restart
 	Span   time.Duration // for how long the log remembers everything
 	After  uint64        // times up to this one are older

@@ -253,12 +253,12 @@ type allowance struct {
 	orphans  int // how much of that they may have
 	borrowed int // how much of their room is beyond the slack
 	admitted map[*held]bool
-	blocked  map[account]bool // a batch has to wait, and later ones must not overtake it
+	blocked  bool // a batch of clients has to wait, and later ones must not overtake it
 }
 
 // allowance gives orphans the slack, or this node's part of what is free in the first half of the memory if that is more.
 func (m *Machine) allowance() *allowance {
-	a := &allowance{share: m.share(), used: map[account]int{}, left: m.maxLoad(), admitted: map[*held]bool{}, blocked: map[account]bool{}}
+	a := &allowance{share: m.share(), used: map[account]int{}, left: m.maxLoad(), admitted: map[*held]bool{}}
 	a.orphans = max(m.slack(), m.share()-m.memory.young()/m.cfg.Quorum.All())
 	a.borrowed = a.orphans - m.slack()
 	for _, c := range m.shares.charges[m.cfg.Self] {
@@ -284,19 +284,16 @@ func (a *allowance) fits(b *held) bool {
 	switch to, values := b.account(), len(b.values); {
 	case a.admitted[b]:
 		return true
-	case values > a.left, a.blocked[to]:
+	case values > a.left:
 		return false
 	case to == ofUrgent:
 		return true
 	case to == ofClients:
-		return a.used[to]+values <= a.share
+		return !a.blocked && a.used[to]+values <= a.share
 	default:
-		return a.used[to]+values <= a.orphansOf(to)
+		return a.used[to]+values <= (a.used[to]+a.orphans+1)/2
 	}
 }
-
-// orphansOf returns the room of one author, with what it has used.
-func (a *allowance) orphansOf(author account) int { return (a.used[author] + a.orphans + 1) / 2 }
 
 // admit reports whether a batch fits, and counts it once if so.
 func (a *allowance) admit(b *held) bool {
@@ -306,10 +303,8 @@ func (a *allowance) admit(b *held) bool {
 		a.admitted[b] = true
 		a.count(b.account(), len(b.values))
 	case b.account() == ofClients && len(b.values) <= a.share: // a larger one waits for a turn
-		a.blocked[ofClients] = true
+		a.blocked = true
 		a.orphans, a.borrowed = a.orphans-a.borrowed, 0 // or new orphans would keep taking the room that it waits for
-	case !b.account().own() && len(b.values) <= a.orphansOf(b.account()): // it fits once its author's earlier ones are in blocks
-		a.blocked[b.account()] = true
 	}
 	return a.admitted[b]
 }

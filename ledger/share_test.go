@@ -160,20 +160,6 @@ func TestAHeaderLeavesRoomForOthers(t *testing.T) {
 	}
 }
 
-// Otherwise a distant node's small batches could keep a larger one out until its ids expire.
-func TestOrphansOfAnAuthorKeepTheirOrder(t *testing.T) {
-	l := newLone(t, 4)
-	l.of(3, 6) // it needs a turn, so nothing waits for it
-	first, second := l.of(3, 3), l.of(3, 3)
-	third, other := l.of(3, 1), l.of(1, 1)
-	l.crowd()
-	l.block(0)
-	l.up = bft.IDSet{}
-	if got, want := l.propose(3).Batches, []bft.Hash{first, other}; !slices.Equal(got, want) {
-		t.Errorf("the header lists %v, want %v; %v and %v must wait", got, want, second, third)
-	}
-}
-
 // Nodes make no larger batches. If one did not fit, its values could expire while later ones get in.
 func TestAnOrphanOfThePromisedSizeFits(t *testing.T) {
 	for _, values := range []int{92, 320, 2000, 20_000} {

@@ -8,9 +8,6 @@ import (
 	"testing"
 	"time"
 
-	"golang.org/x/sync/errgroup"
-
-	"abad/batch"
 	"abad/bft"
 	"abad/internal/node/mempool"
 	"abad/internal/tier"
@@ -120,33 +117,20 @@ func TestSmallValuesDoNotChokeThinLinks(t *testing.T) {
 	}
 }
 
-// Node 3 votes, but reads no pushes, and node 2 is cut off from node 0. So batches leave for no quorum, and no peer opens an epoch for them.
-func TestABurstThatOnlyOnePeerReads(t *testing.T) {
+// The links have no limit, and were never saturated. An outage is no overload, so values must not wait once the links have ended.
+func TestAnOutageDoesNotSaturateIdleLinks(t *testing.T) {
 	tier.Slow(t)
 	inBubble(t, func(t *testing.T) {
-		c := quietCluster(t, 0, 1, 2)
-		c.confs[3].hooks.deaf = true
-		c.start(3)
+		c := quietCluster(t, 0, 1, 2, 3)
 		c.submitAll(0, 1, 0)
-		c.network.Partition(func(from, to int) bool { return from == 0 && to == 2 || from == 2 && to == 0 })
-		for burst := range 2 { // the first one fills the windows of node 3
-			time.Sleep(20 * time.Second)
-			var values []batch.Value
-			for range 30 {
-				values = append(values, c.valueOfSize(0, 1_000_000))
-			}
-			began := time.Now()
-			var clients errgroup.Group
-			for _, v := range values {
-				clients.Go(func() error {
-					_, err := c.nodes[0].Mempool.Submit(t.Context(), v)
-					return err
-				})
-			}
-			err := clients.Wait()
-			if t.Log(time.Since(began)); err != nil || time.Since(began) > time.Minute {
-				t.Errorf("burst %d takes %v: %v", burst, time.Since(began), err)
-			}
+		c.offerSteadily(30_000, 5)
+		c.cutOffFirst(1, 2, 3)
+		n, seconds := c.nodes[0].peers, 0
+		for ; n.MinRTT(1)+n.MinRTT(2)+n.MinRTT(3) > 0; seconds++ {
+			c.offerSteadily(30_000, 1)
+		}
+		if refused := c.offerSteadily(30_000, 20); slices.Max(refused) > 0 {
+			t.Errorf("the links ended after %d s; refused in each second since: %v", seconds, refused)
 		}
 	})
 }

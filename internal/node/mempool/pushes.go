@@ -15,8 +15,10 @@ type pushes struct {
 	queued bft.IDSet // peers for which a push is queued or under way
 	served bft.IDSet // peers for which it has left
 
+	took time.Duration // the first push that has ended; it can be read once first is closed
+
 	// These are nil for a batch that went in a frame.
-	first  chan struct{} // closed when it has left for a peer, or with quorum
+	first  chan struct{} // closed when a push has ended, or with quorum
 	quorum chan struct{} // closed when it has left for a quorum, or is in a block, or no push is under way
 	all    chan struct{} // closed when no push is under way
 }
@@ -40,6 +42,7 @@ func (t *batchTracker) offer(digest bft.Hash) {
 
 func (t *batchTracker) offerTo(peers bft.IDSet, digest bft.Hash) {
 	state, peers := t.batcher.queuePushes(digest, peers)
+	began := time.Now()
 	for id := range peers.All() {
 		load := func() ([]byte, error) {
 			if !t.batcher.markGiven(digest, id) {
@@ -50,7 +53,11 @@ func (t *batchTracker) offerTo(peers bft.IDSet, digest bft.Hash) {
 		ended := func(err error) {
 			t.batcher.pushEnded(state, id, err == nil || errors.Is(err, errHave), t.conf.Peers.Quorum)
 		}
-		if !t.conf.Peers.PushThen(id, digest[:], load, ended) {
+		tried := func(err error) {
+			t.batcher.pushTook(state, time.Since(began))
+			ended(err)
+		}
+		if !t.conf.Peers.PushThen(id, digest[:], load, tried) {
 			ended(net.ErrDown)
 		}
 	}
@@ -82,12 +89,21 @@ func (b *batcher) queuePushes(d bft.Hash, peers bft.IDSet) (state *pushes, need 
 	return own.pushes, need
 }
 
+// pushTook records the end of a push that had a link. One that the peer has cancelled counts too: the peer may have the batch.
+func (b *batcher) pushTook(state *pushes, took time.Duration) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if state.first != nil && !pace.Closed(state.first) {
+		state.took = took
+		close(state.first)
+	}
+}
+
 func (b *batcher) pushEnded(state *pushes, id bft.ID, served bool, q bft.Quorum) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if state.queued.Remove(id); served {
 		state.served.Add(id)
-		closeOnce(state.first)
 	}
 	if state.served.Len()+1 >= q.Wait() {
 		state.release()
@@ -108,8 +124,8 @@ func (p *pushes) settle() {
 	}
 }
 
-// Once a batch has left for one peer, the others get listPatience, plus listTimes the time that it took. Then it is listed all the same,
-// because they may never read. On thin links, an earlier header would make them request many copies.
+// Once one push of a batch has ended, the others get listPatience, plus listTimes the time that it took. Then the batch is listed all the
+// same, because the peers may never read. On thin links, an earlier header would make them request many copies.
 const listPatience, listTimes = 5 * time.Second, 4
 
 // followPushes tells the [uplink] how a batch leaves. When that has left for a quorum, it tells the ledger, unless that was told before.
@@ -121,10 +137,11 @@ func (p *Pool) followPushes(b *ownBatch, out QueuedBatch, told bool) {
 		case <-p.head.Stopped():
 		}
 	}
-	if began := time.Now(); !told {
+	if !told {
 		if out.Stored() == nil { // a 202 waits for that; after an error, the driver must hear of it
-			await(b.pushes.first, nil)
-			await(b.pushes.quorum, time.After(listPatience+listTimes*time.Since(began)))
+			if await(b.pushes.first, nil); pace.Closed(b.pushes.first) {
+				await(b.pushes.quorum, time.After(listPatience+listTimes*b.pushes.took))
+			}
 		}
 		if p.batcher.launchedAs(out.Digest) != nil { // a peer may have listed it meanwhile
 			_ = p.conf.Tell(context.Background(), out) // it fails only if the node stops

@@ -31,8 +31,9 @@ const (
 	// single burst is taken whole.
 	slowPush, fullFor = 2 * queueTime, 3 * time.Second
 	// stalledAfter is for how long they stay full while no batch leaves. Then the log waits for something else. A shorter outage
-	// does not open them: congestion itself can make a link reconnect, and all waiting values would come in meanwhile.
-	stalledAfter = 10 * time.Second
+	// does not open them: congestion itself can make a link reconnect, and all waiting values would come in meanwhile. It ends before
+	// the default timeout of a request, which then still gets its 202.
+	stalledAfter = 20 * time.Second
 	// rateMemory is over about how much time the links' rate is measured.
 	rateMemory = time.Second
 )
@@ -42,7 +43,7 @@ var ErrLinksFull = fmt.Errorf("%w: the connections to the peers are saturated", 
 
 // uplink measures how fast own batches leave for a quorum. The batcher's lock protects it.
 type uplink struct {
-	// trip returns the round trip to a quorum, or 0 if too few links are up. Without it the links are never full.
+	// trip returns the round trip to a quorum, or 0 if too few peers answer. Without it the links are never full.
 	trip func() time.Duration
 
 	pushing   []pushedBatch // oldest first
@@ -231,7 +232,7 @@ func (b *batcher) linksFull() bool {
 func quorumTrip(p peers.Peers) time.Duration {
 	up := 1
 	for id := range p.Others() {
-		if p.MinRTT(id) > 0 {
+		if p.Answers(id) {
 			up++
 		}
 	}

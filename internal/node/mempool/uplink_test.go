@@ -134,6 +134,7 @@ func TestABatchThatDoesNotLeaveIsListed(t *testing.T) {
 		own.pushes.queued.Add(2)
 		go n.followPushes(own, out, false)
 		time.Sleep(time.Minute)
+		n.batcher.pushTook(own.pushes, time.Minute)
 		n.batcher.pushEnded(own.pushes, 1, true, four)
 		time.Sleep(listPatience + listTimes*time.Minute - time.Millisecond)
 		early := told.Load()
