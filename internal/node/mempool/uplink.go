@@ -36,6 +36,9 @@ const (
 	stalledAfter = 20 * time.Second
 	// rateMemory is over about how much time the links' rate is measured.
 	rateMemory = time.Second
+	// maxGrowth is how many times their recent throughput that rate can be on full links. After a pause, a batch leaves at once if
+	// it fits into QUIC's window, which says nothing about the links.
+	maxGrowth = 8
 )
 
 // ErrLinksFull is an [ErrBusy] that passes soon: the node's links to its peers carry less than its clients submit. See [Patiently].
@@ -104,9 +107,6 @@ func (u *uplink) left(now time.Time, own *ownBatch) {
 // count adds the time for which batches were waiting to leave.
 func (u *uplink) count(now time.Time) {
 	passed := now.Sub(u.changed).Seconds()
-	if len(u.pushing) == 0 && u.isFull(now) { // or after a pause, a batch that fits into QUIC's window would set the rate
-		passed = 0
-	}
 	fade := math.Exp(-passed / rateMemory.Seconds())
 	u.bytes, u.busy, u.changed = u.bytes*fade, u.busy*fade, now
 	if len(u.pushing) > 0 {
@@ -124,7 +124,11 @@ func (u *uplink) isFull(now time.Time) bool {
 
 // carries returns how many bytes the links carry in a time.
 func (u *uplink) carries(d time.Duration) int64 {
-	return int64(u.bytes / max(u.busy, time.Millisecond.Seconds()) * d.Seconds())
+	least := time.Millisecond
+	if u.changed.Before(u.fullUntil) {
+		least = rateMemory / maxGrowth
+	}
+	return int64(u.bytes / max(u.busy, least.Seconds()) * d.Seconds())
 }
 
 // batchSize returns how large a batch may grow.

@@ -88,7 +88,7 @@ func TestAPauseDoesNotInflateTheRate(t *testing.T) {
 	own := &ownBatch{data: make([]byte, 8000), pushes: new(pushes)}
 	u.send(now, own)
 	u.left(now, own)
-	if rate := u.carries(time.Second); rate > before*11/10 {
+	if rate := u.carries(time.Second); rate > before {
 		t.Errorf("the rate went from %d to %d", before, rate)
 	}
 }
