@@ -94,6 +94,7 @@ func (l *link) sendPush(ctx context.Context, p push) error {
 	head := binary.BigEndian.AppendUint16(make([]byte, 0, len(p.head)+6), uint16(len(p.head)))
 	head = append(head, p.head...)
 	head = binary.BigEndian.AppendUint32(head, uint32(len(body)))
+	pace.Wake(l.wrote)
 	for _, part := range [][]byte{head, body} {
 		if _, err := stream.Write(part); err != nil {
 			stream.CancelWrite(streamGone)

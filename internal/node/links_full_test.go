@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"io"
+	"log/slog"
 	"slices"
 	"testing"
 	"time"
@@ -16,14 +17,19 @@ import (
 
 // startDeaf runs, in the place of a node, a peer that keeps its links up and reads no push.
 func (c *cluster) startDeaf(i int) {
+	c.startPeer(i, func(ctx context.Context) error {
+		<-ctx.Done()
+		return ctx.Err()
+	})
+}
+
+// startPeer runs, in the place of a node, a peer that keeps its links up and calls a function instead of reading a push.
+func (c *cluster) startPeer(i int, onPush func(context.Context) error) {
 	conf := c.confs[i]
 	peer, err := net.New(net.Config{
 		Self: bft.ID(i), Key: conf.NodeKey, Peers: conf.Peers, Cluster: conf.Cluster, Rules: conf.Rules, Log: conf.Log, Conn: c.network.Listen(i),
 		Window: uint64(c.nodes[0].config.Epochs),
-		OnPush: func(ctx context.Context, _ bft.ID, _ []byte, _ int64, _ io.Reader) error {
-			<-ctx.Done()
-			return ctx.Err()
-		},
+		OnPush: func(ctx context.Context, _ bft.ID, _ []byte, _ int64, _ io.Reader) error { return onPush(ctx) },
 	})
 	if err != nil {
 		c.t.Fatal(err)
@@ -131,6 +137,25 @@ func TestAnOutageDoesNotSaturateIdleLinks(t *testing.T) {
 		}
 		if refused := c.offerSteadily(30_000, 20); slices.Max(refused) > 0 {
 			t.Errorf("the links ended after %d s; refused in each second since: %v", seconds, refused)
+		}
+	})
+}
+
+// The links have no limit and carry nothing when the outage begins. So the first thing that the peers fail to acknowledge is a push.
+func TestAnOutageDoesNotSaturateUnusedLinks(t *testing.T) {
+	tier.Slow(t)
+	inBubble(t, func(t *testing.T) {
+		c := newClusterWithDelay(t, 4, time.Millisecond)
+		for i := range c.confs {
+			c.confs[i].Log = slog.New(slog.DiscardHandler)
+		}
+		c.startAll()
+		c.submitAll(0, 1, 0)
+		time.Sleep(10 * time.Second)
+		c.cutOffFirst(1, 2, 3)
+		const grace = 5 // seconds; the links have ended by then
+		if refused := c.offerSteadily(70_000, 20); slices.Max(refused[grace:]) > 0 {
+			t.Errorf("refused in each second of the outage: %v", refused)
 		}
 	})
 }

@@ -14,11 +14,12 @@ import (
 type pushes struct {
 	queued bft.IDSet // peers for which a push is queued or under way
 	served bft.IDSet // peers for which it has left
+	ended  bft.IDSet // those, and the peers that have cancelled a push or have had no link
 
-	took time.Duration // the first push that has ended; it can be read once first is closed
+	took time.Duration // the push that closed first; it can be read after that
 
 	// These are nil for a batch that went in a frame.
-	first  chan struct{} // closed when a push has ended, or with quorum
+	first  chan struct{} // closed when it has left for a peer, or the pushes to f+1 have ended, or with quorum
 	quorum chan struct{} // closed when it has left for a quorum, or is in a block, or no push is under way
 	all    chan struct{} // closed when no push is under way
 }
@@ -51,13 +52,9 @@ func (t *batchTracker) offerTo(peers bft.IDSet, digest bft.Hash) {
 			return t.load(digest)
 		}
 		ended := func(err error) {
-			t.batcher.pushEnded(state, id, err == nil || errors.Is(err, errHave), t.conf.Peers.Quorum)
+			t.batcher.pushEnded(state, id, err == nil || errors.Is(err, errHave), time.Since(began), t.conf.Peers.Quorum)
 		}
-		tried := func(err error) {
-			t.batcher.pushTook(state, time.Since(began))
-			ended(err)
-		}
-		if !t.conf.Peers.PushThen(id, digest[:], load, tried) {
+		if !t.conf.Peers.PushThen(id, digest[:], load, ended) {
 			ended(net.ErrDown)
 		}
 	}
@@ -89,21 +86,16 @@ func (b *batcher) queuePushes(d bft.Hash, peers bft.IDSet) (state *pushes, need 
 	return own.pushes, need
 }
 
-// pushTook records the end of a push that had a link. One that the peer has cancelled counts too: the peer may have the batch.
-func (b *batcher) pushTook(state *pushes, took time.Duration) {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	if state.first != nil && !pace.Closed(state.first) {
-		state.took = took
-		close(state.first)
-	}
-}
-
-func (b *batcher) pushEnded(state *pushes, id bft.ID, served bool, q bft.Quorum) {
+func (b *batcher) pushEnded(state *pushes, id bft.ID, served bool, took time.Duration, q bft.Quorum) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if state.queued.Remove(id); served {
 		state.served.Add(id)
+	}
+	// Peers cancel a push if they have the batch already. But a faulty one alone must not cut the wait short.
+	if state.ended.Add(id); state.first != nil && !pace.Closed(state.first) && (served || state.ended.Len() >= q.Amplify()) {
+		state.took = took
+		close(state.first)
 	}
 	if state.served.Len()+1 >= q.Wait() {
 		state.release()
@@ -124,7 +116,7 @@ func (p *pushes) settle() {
 	}
 }
 
-// Once one push of a batch has ended, the others get listPatience, plus listTimes the time that it took. Then the batch is listed all the
+// After the first push of a batch, the others get listPatience, plus listTimes the time that it took. Then the batch is listed all the
 // same, because the peers may never read. On thin links, an earlier header would make them request many copies.
 const listPatience, listTimes = 5 * time.Second, 4
 

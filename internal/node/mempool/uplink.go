@@ -31,8 +31,8 @@ const (
 	// single burst is taken whole.
 	slowPush, fullFor = 2 * queueTime, 3 * time.Second
 	// stalledAfter is for how long they stay full while no batch leaves. Then the log waits for something else. A shorter outage
-	// does not open them: congestion itself can make a link reconnect, and all waiting values would come in meanwhile. It ends before
-	// the default timeout of a request, which then still gets its 202.
+	// does not open them: congestion itself can make a link reconnect, and all waiting values would come in meanwhile. It is less than
+	// the default timeout of a request, so that this can still get its 202.
 	stalledAfter = 20 * time.Second
 	// rateMemory is over about how much time the links' rate is measured.
 	rateMemory = time.Second

@@ -134,13 +134,12 @@ func TestABatchThatDoesNotLeaveIsListed(t *testing.T) {
 		own.pushes.queued.Add(2)
 		go n.followPushes(own, out, false)
 		time.Sleep(time.Minute)
-		n.batcher.pushTook(own.pushes, time.Minute)
-		n.batcher.pushEnded(own.pushes, 1, true, four)
+		n.batcher.pushEnded(own.pushes, 1, true, time.Minute, four)
 		time.Sleep(listPatience + listTimes*time.Minute - time.Millisecond)
 		early := told.Load()
 		if time.Sleep(2 * time.Millisecond); early || !told.Load() {
 			t.Errorf("listed before its time: %t; after it: %t", early, told.Load())
 		}
-		n.batcher.pushEnded(own.pushes, 2, false, four)
+		n.batcher.pushEnded(own.pushes, 2, false, 0, four)
 	})
 }
