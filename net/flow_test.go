@@ -3,6 +3,7 @@ package net
 import (
 	"bytes"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"sync"
@@ -252,4 +253,37 @@ func TestPushesToAPeerThatNeverReads(t *testing.T) {
 	}
 	deaf.stop()
 	eventually(t, "all pushes have ended", func() bool { return sent.Load() == streams && dropped.Load() == queued.Load()-streams })
+}
+
+// The sender of a batch waits for a new link, but not for a peer that has refused it.
+func TestARefusedPushIsNoLostLink(t *testing.T) {
+	reading := make(chan struct{})
+	c := newCluster(t, 2, func(conf *Config) {
+		conf.OnPush = func(ctx context.Context, _ bft.ID, head []byte, _ int64, _ io.Reader) error {
+			if len(head) > 0 {
+				close(reading)
+				<-ctx.Done()
+			}
+			return errors.New("no room")
+		}
+	})
+	receiver, sender := c.start(0), c.start(1)
+	sender.linksUp(t, 1)
+	ended := make(chan error, 1)
+	push := func(head []byte) {
+		large := func() ([]byte, error) { return make([]byte, sender.conf.Limits.MaxBody), nil }
+		if !sender.PushThen(0, head, large, func(err error) { ended <- err }) {
+			t.Fatal("no link")
+		}
+	}
+	push(nil)
+	if err := <-ended; err == nil || errors.Is(err, ErrDown) {
+		t.Errorf("a refused push ends with %v", err)
+	}
+	push([]byte("hold"))
+	<-reading
+	receiver.stop()
+	if err := <-ended; !errors.Is(err, ErrDown) {
+		t.Errorf("a push on a lost link ends with %v", err)
+	}
 }

@@ -35,7 +35,7 @@ func (t *Transport) Push(to bft.ID, head []byte, body func() ([]byte, error)) bo
 }
 
 // PushThen is [Transport.Push]. If it returns true, done is called once in another goroutine: with nil when the
-// last byte is about to leave, or with the reason why the push was dropped. done must be fast.
+// last byte is about to leave, or with the reason why the push was dropped: [ErrDown] if the link has ended. done must be fast.
 func (t *Transport) PushThen(to bft.ID, head []byte, body func() ([]byte, error), done func(error)) bool {
 	if len(head) > MaxHead {
 		panic(fmt.Sprintf("net: internal error: push with a head of %d bytes, limit %d", len(head), MaxHead))
@@ -76,7 +76,7 @@ func (l *link) sendPushes() error {
 func (l *link) sendPush(ctx context.Context, p push) error {
 	stream, err := l.conn.OpenUniStreamSync(ctx)
 	if err != nil {
-		return err
+		return orDown(err)
 	}
 	// Load the body only now, so that a peer that accepts no pushes costs no memory.
 	body, err := p.body()
@@ -98,7 +98,7 @@ func (l *link) sendPush(ctx context.Context, p push) error {
 	for _, part := range [][]byte{head, body} {
 		if _, err := stream.Write(part); err != nil {
 			stream.CancelWrite(streamGone)
-			return err
+			return orDown(err)
 		}
 	}
 	if err := stream.Close(); err != nil {
@@ -106,6 +106,14 @@ func (l *link) sendPush(ctx context.Context, p push) error {
 	}
 	l.peer.count.push.countOut(len(head)+len(body), 1)
 	return nil
+}
+
+// orDown adds [ErrDown] to the error of a stream, unless the peer has cancelled only that stream.
+func orDown(err error) error {
+	if _, cancelled := errors.AsType[*quic.StreamError](err); cancelled {
+		return err
+	}
+	return fmt.Errorf("%w: %w", ErrDown, err)
 }
 
 // receivePush gives one push to its handler. It returns an error only for a violation.

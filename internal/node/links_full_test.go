@@ -17,19 +17,14 @@ import (
 
 // startDeaf runs, in the place of a node, a peer that keeps its links up and reads no push.
 func (c *cluster) startDeaf(i int) {
-	c.startPeer(i, func(ctx context.Context) error {
-		<-ctx.Done()
-		return ctx.Err()
-	})
-}
-
-// startPeer runs, in the place of a node, a peer that keeps its links up and calls a function instead of reading a push.
-func (c *cluster) startPeer(i int, onPush func(context.Context) error) {
 	conf := c.confs[i]
 	peer, err := net.New(net.Config{
 		Self: bft.ID(i), Key: conf.NodeKey, Peers: conf.Peers, Cluster: conf.Cluster, Rules: conf.Rules, Log: conf.Log, Conn: c.network.Listen(i),
 		Window: uint64(c.nodes[0].config.Epochs),
-		OnPush: func(ctx context.Context, _ bft.ID, _ []byte, _ int64, _ io.Reader) error { return onPush(ctx) },
+		OnPush: func(ctx context.Context, _ bft.ID, _ []byte, _ int64, _ io.Reader) error {
+			<-ctx.Done()
+			return ctx.Err()
+		},
 	})
 	if err != nil {
 		c.t.Fatal(err)

@@ -1,8 +1,6 @@
 package node
 
 import (
-	"context"
-	"errors"
 	"slices"
 	"testing"
 	"time"
@@ -142,30 +140,6 @@ func TestABurstThatOnlyOnePeerReads(t *testing.T) {
 			if t.Log(time.Since(began)); err != nil || time.Since(began) > time.Minute {
 				t.Errorf("burst %d takes %v: %v", burst, time.Since(began), err)
 			}
-		}
-	})
-}
-
-// A push that one peer cancels at once says nothing about the links. The others still read theirs, and must not request copies.
-func TestARefusedPushBringsNoCopiesOnAThinLink(t *testing.T) {
-	tier.Slow(t)
-	inBubble(t, func(t *testing.T) {
-		c := quietCluster(t, 0, 1, 2, 3)
-		c.submitAll(0, 1, 0)
-		c.kill(3)
-		c.startPeer(3, func(context.Context) error { return errors.New("halted") })
-		c.offerSteadily(10_000, 3)
-		time.Sleep(2 * time.Second)
-		c.network.Limit(30e3, 100*time.Millisecond, 0)
-		const size = 900_000
-		began := time.Now()
-		ctx, cancel := context.WithTimeout(t.Context(), 5*time.Minute)
-		defer cancel()
-		if _, err := c.nodes[0].Mempool.Submit(ctx, c.valueOfSize(0, size)); err != nil {
-			t.Fatal(err)
-		}
-		if copies := c.nodes[0].peers.Stats().Peers[1].Request.BytesOut / size; copies > 0 {
-			t.Errorf("the receipt takes %v, and node 1 has requested %d copies", time.Since(began), copies)
 		}
 	})
 }

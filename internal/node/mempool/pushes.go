@@ -12,14 +12,14 @@ import (
 
 // pushes says how far an own batch has got. The batcher's lock protects it.
 type pushes struct {
-	queued bft.IDSet // peers for which a push is queued or under way
-	served bft.IDSet // peers for which it has left
-	ended  bft.IDSet // those, and the peers that have cancelled a push or have had no link
+	queued  bft.IDSet // peers for which a push is queued or under way
+	served  bft.IDSet // peers for which it has left
+	refused bft.IDSet // peers that have cancelled a push
 
-	took time.Duration // the push that closed first; it can be read after that
+	took time.Duration // duration of the push that has closed the channel first; fixed from then on
 
 	// These are nil for a batch that went in a frame.
-	first  chan struct{} // closed when it has left for a peer, or the pushes to f+1 have ended, or with quorum
+	first  chan struct{} // closed when it has left for a peer, or f+1 have refused it, or with quorum
 	quorum chan struct{} // closed when it has left for a quorum, or is in a block, or no push is under way
 	all    chan struct{} // closed when no push is under way
 }
@@ -51,9 +51,7 @@ func (t *batchTracker) offerTo(peers bft.IDSet, digest bft.Hash) {
 			}
 			return t.load(digest)
 		}
-		ended := func(err error) {
-			t.batcher.pushEnded(state, id, err == nil || errors.Is(err, errHave), time.Since(began), t.conf.Peers.Quorum)
-		}
+		ended := func(err error) { t.batcher.pushEnded(state, id, err, time.Since(began), t.conf.Peers.Quorum) }
 		if !t.conf.Peers.PushThen(id, digest[:], load, ended) {
 			ended(net.ErrDown)
 		}
@@ -86,14 +84,17 @@ func (b *batcher) queuePushes(d bft.Hash, peers bft.IDSet) (state *pushes, need 
 	return own.pushes, need
 }
 
-func (b *batcher) pushEnded(state *pushes, id bft.ID, served bool, took time.Duration, q bft.Quorum) {
+func (b *batcher) pushEnded(state *pushes, id bft.ID, err error, took time.Duration, q bft.Quorum) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
+	served := err == nil || errors.Is(err, errHave)
 	if state.queued.Remove(id); served {
 		state.served.Add(id)
+	} else if !errors.Is(err, net.ErrDown) { // a new link gets the batch again
+		state.refused.Add(id)
 	}
 	// Peers cancel a push if they have the batch already. But a faulty one alone must not cut the wait short.
-	if state.ended.Add(id); state.first != nil && !pace.Closed(state.first) && (served || state.ended.Len() >= q.Amplify()) {
+	if state.first != nil && !pace.Closed(state.first) && (served || state.refused.Len() >= q.Amplify()) {
 		state.took = took
 		close(state.first)
 	}

@@ -2,6 +2,7 @@ package mempool
 
 import (
 	"context"
+	"errors"
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
@@ -9,8 +10,10 @@ import (
 
 	"abad/bft"
 	"abad/internal/node/head"
+	"abad/internal/pace"
 	"abad/internal/testnet"
 	"abad/ledger"
+	"abad/net"
 )
 
 // slowUplink has just needed a second for a batch of 1 MB. Its round trip is *trip.
@@ -134,12 +137,40 @@ func TestABatchThatDoesNotLeaveIsListed(t *testing.T) {
 		own.pushes.queued.Add(2)
 		go n.followPushes(own, out, false)
 		time.Sleep(time.Minute)
-		n.batcher.pushEnded(own.pushes, 1, true, time.Minute, four)
+		n.batcher.pushEnded(own.pushes, 1, nil, time.Minute, four)
 		time.Sleep(listPatience + listTimes*time.Minute - time.Millisecond)
 		early := told.Load()
 		if time.Sleep(2 * time.Millisecond); early || !told.Load() {
 			t.Errorf("listed before its time: %t; after it: %t", early, told.Load())
 		}
-		n.batcher.pushEnded(own.pushes, 2, false, 0, four)
+		n.batcher.pushEnded(own.pushes, 2, net.ErrDown, 0, four)
 	})
+}
+
+// On thin links, a header that comes too early makes the peers request many copies. Congestion can end a link, and a faulty peer can refuse at once.
+func TestWhatStartsTheWaitForListing(t *testing.T) {
+	refusal := errors.New("the stream was cancelled")
+	four, err := bft.NewQuorum(4)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, c := range map[string]struct {
+		ends map[bft.ID]error
+		want bool
+	}{
+		"a peer has read the batch": {map[bft.ID]error{1: nil}, true},
+		"f peers refuse it":         {map[bft.ID]error{1: refusal}, false},
+		"f+1 peers refuse it":       {map[bft.ID]error{1: refusal, 2: refusal}, true},
+		"a refusal and a lost link": {map[bft.ID]error{1: refusal, 2: net.ErrDown}, false},
+	} {
+		b, own := newBatcher(Limits{}.WithDefaults(), newSealedLoad(true), 0), &ownBatch{data: make([]byte, MaxSmall+1), pushes: new(pushes)}
+		b.send(own)
+		own.pushes.queued.Add(3)
+		for id, err := range c.ends {
+			b.pushEnded(own.pushes, id, err, time.Second, four)
+		}
+		if got := pace.Closed(own.pushes.first); got != c.want {
+			t.Errorf("%s: started is %t", name, got)
+		}
+	}
 }
