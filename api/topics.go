@@ -170,6 +170,9 @@ type TopicPage struct {
 	Offset  uint64       `json:"offset"` // how many of its items come before these
 	Entries []TopicEntry `json:"entries"`
 
+	// Era is the node's present era, as in its status. A page with a proof omits it, because the proof names an era itself.
+	Era uint64 `json:"era,omitempty"`
+
 	Key   string `json:"key,omitempty"`   // the cluster's key that has signed, according to this node
 	Proof []byte `json:"proof,omitempty"` // base64, on request; docs/proofs.md has the format
 }

@@ -147,6 +147,9 @@ func TestTopicQueries(t *testing.T) {
 		s.want(w, 200, "")
 		return decode[api.TopicPage](t, w.Body.Bytes())
 	}
+	if plain, proved := get("").Era, get("proof=true").Era; plain != 1 || proved != 0 {
+		t.Errorf("a page names era %d, and with a proof %d", plain, proved)
+	}
 	all, since := get("").Entries, ""
 	for _, e := range all {
 		if e.Time >= all[3].Time {

@@ -235,10 +235,11 @@ func (s *Service) page(v view, q api.TopicQuery, p *proof.TopicProof, read Read)
 		}
 		page.Entries, room = append(page.Entries, e), read.room(len(e.Header)+len(e.Value)+len(e.Signature)+policy)
 	}
-	if p != nil {
-		err = v.proveRange(list, page.Offset, len(page.Entries), p)
+	if p == nil {
+		page.Era = s.conf.Keys.Ended.Era()
+		return page, nil
 	}
-	return page, err
+	return page, v.proveRange(list, page.Offset, len(page.Entries), p)
 }
 
 // entryOf adds what the log has to a record.
