@@ -52,9 +52,9 @@ func topicCommand() *cli.Command {
 			Usage:     "list the topics",
 			UsageText: "abad topic list [OPTIONS] [PREFIX]",
 			Description: "Prints one line per topic whose name begins with PREFIX: name, number of entries, and the fingerprint\n" +
-				"of the owner's key. The list is not proved.\n\n" +
+				"of the owner's key, or its name in --signers. The list is not proved.\n\n" +
 				"Example:\n   abad topic list names/",
-			Flags:  []cli.Flag{apiFlag(), freshFlag(), &cli.BoolFlag{Name: "json", Usage: "print a JSON object for each topic"}},
+			Flags:  []cli.Flag{apiFlag(), freshFlag(), signersFlag(), &cli.BoolFlag{Name: "json", Usage: "print a JSON object for each topic"}},
 			Action: maxArgs(1, listTopics),
 		}, {
 			Name:      "show",
@@ -63,7 +63,7 @@ func topicCommand() *cli.Command {
 			Description: "Prints the number of entries, the policy, and who changed the policy when. With --key or several\n" +
 				"nodes in --api, all of it is proved.\n\n" +
 				"Example:\n   abad topic show audit",
-			Flags:  []cli.Flag{apiFlag(), keyFlag(), freshFlag(), &cli.BoolFlag{Name: "json", Usage: "print a JSON object for the topic, and then one for each change"}},
+			Flags:  []cli.Flag{apiFlag(), keyFlag(), freshFlag(), signersFlag(), &cli.BoolFlag{Name: "json", Usage: "print a JSON object for the topic, and then one for each change"}},
 			Action: maxArgs(1, showTopic),
 		}, {
 			Name:      "writers",
@@ -214,7 +214,7 @@ func setPolicy(c *cli.Context, create bool, change func(*topic.Policy) error) er
 			return err
 		}
 		t.Name, t.Count, t.Version = name, receipt.Count, t.Version+1
-		printTopic(c.App.Writer, t)
+		printTopic(c.App.Writer, t, nil)
 		return nil
 	})
 }
@@ -229,13 +229,17 @@ func findTopic(c *cli.Context, node *client.Client, name string) (api.Topic, err
 }
 
 func listTopics(c *cli.Context) error {
+	names, err := loadSigners(c)
+	if err != nil {
+		return err
+	}
 	return withCheckingClient(c, func(node *client.Client) error {
 		none := true
 		for t, err := range node.Topics(c.Context, c.Args().First()) {
 			if none = false; err == nil && c.Bool("json") {
 				err = printJSON(c, t)
 			} else if err == nil {
-				_, err = fmt.Fprintln(c.App.Writer, t.Name, t.Count, t.Policy.Owner.Fingerprint())
+				_, err = fmt.Fprintln(c.App.Writer, t.Name, t.Count, names.name(t.Policy.Owner))
 			}
 			if err != nil {
 				return err
@@ -255,6 +259,10 @@ func showTopic(c *cli.Context) error {
 	if err != nil {
 		return err
 	}
+	names, err := loadSigners(c)
+	if err != nil {
+		return err
+	}
 	return withCheckingClient(c, func(node *client.Client) error {
 		t, err := findTopic(c, node, name)
 		if err != nil {
@@ -263,7 +271,7 @@ func showTopic(c *cli.Context) error {
 		if c.Bool("json") {
 			_ = printJSON(c, t) // dispatch reports a failed write
 		} else {
-			printTopic(c.App.Writer, t)
+			printTopic(c.App.Writer, t, names)
 			fmt.Fprintln(c.App.Writer)
 		}
 		version, before := uint64(0), new(topic.Policy)
@@ -271,7 +279,7 @@ func showTopic(c *cli.Context) error {
 			if version++; err == nil && c.Bool("json") {
 				err = printJSON(c, e)
 			} else if err == nil {
-				_, err = fmt.Fprintf(c.App.Writer, "version %d at %s, count %d, by %s\n%s", version, blockTime(e.Time), e.Number, e.Writer.Fingerprint(), differences(before, e.Policy))
+				_, err = fmt.Fprintf(c.App.Writer, "version %d at %s, count %d, by %s\n%s", version, blockTime(e.Time), e.Number, names.label(e.Writer), differences(before, e.Policy, names))
 			}
 			if before = e.Policy; err != nil || version == t.Version {
 				return err
@@ -281,18 +289,18 @@ func showTopic(c *cli.Context) error {
 	})
 }
 
-func printTopic(out io.Writer, t api.Topic) {
+func printTopic(out io.Writer, t api.Topic, names signers) {
 	fmt.Fprintf(out, "topic    %s\ncount    %d\nversion  %d\n", t.Name, t.Count, t.Version)
-	fmt.Fprintln(out, strings.Join(roles(&t.Policy), "\n"))
+	fmt.Fprintln(out, strings.Join(roles(&t.Policy, names), "\n"))
 }
 
 // roles returns a line for each who may write.
-func roles(p *topic.Policy) (lines []string) {
+func roles(p *topic.Policy, names signers) (lines []string) {
 	if p.Owner != (topic.Key{}) {
-		lines = append(lines, "owner    "+p.Owner.Fingerprint())
+		lines = append(lines, "owner    "+names.label(p.Owner))
 	}
 	for _, key := range p.Writers {
-		lines = append(lines, "writer   "+key.Fingerprint())
+		lines = append(lines, "writer   "+names.label(key))
 	}
 	if p.Anybody {
 		lines = append(lines, "writer   anybody")
@@ -301,7 +309,7 @@ func roles(p *topic.Policy) (lines []string) {
 }
 
 // differences shows a change of the policy like a diff.
-func differences(before, after *topic.Policy) (diff string) {
+func differences(before, after *topic.Policy, names signers) (diff string) {
 	only := func(sign string, in, notIn []string) {
 		for _, line := range in {
 			if !slices.Contains(notIn, line) {
@@ -309,7 +317,7 @@ func differences(before, after *topic.Policy) (diff string) {
 			}
 		}
 	}
-	only("-", roles(before), roles(after))
-	only("+", roles(after), roles(before))
+	only("-", roles(before, names), roles(after, names))
+	only("+", roles(after, names), roles(before, names))
 	return diff
 }
