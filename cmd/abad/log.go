@@ -35,19 +35,20 @@ func logCommand() *cli.Command {
 			"an entry is shown in quotes with the topic that it was sent to, whether or not it counts there.\n\n" +
 			"Examples:\n   abad log\n   abad log --from 12 --limit 100 --json\n   abad log --fresh --last 1\n" +
 			"   abad log --follow --last 10 --time\n   abad log --topic audit --follow\n" +
-			"   abad log --topic audit --since 24h --writer hr.pub --key cluster.toml",
+			"   abad log --topic audit --since 7d --writer hr.pub --key cluster.toml\n" +
+			"   abad log --topic audit --since 2027-01-01 --until 2027-02-01",
 		Flags: []cli.Flag{
 			apiFlag(),
 			&cli.StringFlag{Name: "from", Value: "1", Usage: "start at `BLOCK`, or at BLOCK.INDEX; with --topic, at the entry with this number"},
 			&cli.IntFlag{Name: "last", Usage: "start with the newest `N` values", DefaultText: "start with the oldest"},
 			&cli.IntFlag{Name: "limit", Usage: "print at most `N` values", DefaultText: "all"},
-			&cli.BoolFlag{Name: "follow", Aliases: []string{"f"}, Usage: "wait for new values, until Ctrl-C, --limit or --timeout"},
+			&cli.BoolFlag{Name: "follow", Aliases: []string{"f"}, Usage: "wait for new values, until Ctrl-C, --limit, --to, --until or --timeout"},
 			freshFlag(),
 			&cli.BoolFlag{Name: "records", Usage: "also show the proposals and outcomes of abad agree and abad vote"},
 			&cli.BoolFlag{Name: "json", Usage: "print a JSON object for each value, with the value in base64"},
 			&cli.BoolFlag{Name: "time", Usage: "begin each line with the time of the value's block; with --json, add the field time"},
 			topicFlag("print the entries of the topic `NAME`"),
-			&cli.StringFlag{Name: "since", Usage: "with --topic, start at a `TIME` like 2027-01-31T12:00:00Z, at a date (UTC), or a duration like 24h ago"},
+			toFlag(), sinceFlag(), untilFlag(),
 			&cli.StringFlag{Name: "writer", TakesFile: true, Usage: "with --topic, print only the entries of this `KEY`: a file, a public key or a fingerprint"},
 			keyFlag(),
 		},
@@ -56,7 +57,7 @@ func logCommand() *cli.Command {
 }
 
 func printLog(c *cli.Context) error {
-	if err := checkTopicFlags(c, []string{"since", "writer", "key"}, []string{"records"}); err != nil {
+	if err := checkTopicFlags(c, []string{"to", "since", "until", "writer", "key"}, []string{"records"}); err != nil {
 		return err
 	}
 	for _, name := range []string{"limit", "last"} {

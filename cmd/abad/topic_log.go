@@ -8,7 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"strconv"
+	"slices"
 	"strings"
 	"time"
 
@@ -57,30 +57,21 @@ func (p *entryPrinter) warnOfPruned(errs io.Writer, proved bool) {
 }
 
 // logQuery reads the flags of abad log --topic, except --writer.
-func logQuery(c *cli.Context) (q api.TopicQuery, err error) {
+func logQuery(c *cli.Context) (q api.TopicQuery, r entryRange, err error) {
 	if q.Topic, err = topicName(c); err != nil {
-		return q, err
+		return q, r, err
+	} else if r, err = parseRange(c); err != nil {
+		return q, r, err
 	}
-	q.Last, q.Limit = uint64(c.Int("last")), min(c.Int("limit"), api.MaxEntries)
-	if c.IsSet("from") {
-		if q.From, err = strconv.ParseUint(text.Trim(c.String("from")), 10, 64); err != nil || q.From == 0 {
-			return q, usagef("--from: %q is not the number of an entry, which counts from 1", c.String("from"))
-		}
+	q.From, q.Since, q.Last, q.Limit = r.From, r.Since, uint64(c.Int("last")), min(c.Int("limit"), api.MaxEntries)
+	if c.IsSet("last") && c.IsSet("since") {
+		err = usagef("--since sets the start, so it cannot be combined with --last")
+	} else if c.IsSet("last") && !c.Bool("follow") && (c.IsSet("to") || c.IsSet("until")) {
+		err = usagef("--last counts from the end of the topic, so it cannot be combined with --to or --until")
+	} else if c.Bool("follow") && c.IsSet("to") && c.IsSet("writer") {
+		err = usagef("--follow with --writer does not see the entries of others, so it cannot end at --to")
 	}
-	if !c.IsSet("since") {
-		return q, nil
-	} else if c.IsSet("from") || c.IsSet("last") {
-		return q, usagef("--since sets the start, so it cannot be combined with --from or --last")
-	}
-	since := text.Trim(c.String("since"))
-	if ago, err := time.ParseDuration(since); err == nil && ago >= 0 {
-		q.Since = time.Now().Add(-ago)
-	} else if q.Since, err = time.Parse(time.RFC3339, since); err != nil {
-		if q.Since, err = time.Parse(time.DateOnly, since); err != nil {
-			return q, usagef("--since: %q is not a time like 2027-01-31T12:00:00Z, a date like 2027-01-31, or a duration like 24h", since)
-		}
-	}
-	return q, nil
+	return q, r, err
 }
 
 // writerFlag reads --writer. A fingerprint is looked up in all versions of the policy.
@@ -102,8 +93,75 @@ func writerFlag(c *cli.Context, node *client.Client, name string) (*topic.Key, e
 	return &key, err
 }
 
+// topicReader prints the entries of a range, and remembers where it is.
+type topicReader struct {
+	*entryPrinter
+	node   *client.Client
+	trust  trust
+	query  api.TopicQuery
+	bounds entryRange
+	limit  int  // 0: none
+	ended  bool // it has seen the end of the range
+}
+
+func (r *topicReader) done() bool { return r.ended || r.limit > 0 && r.count == r.limit }
+
+// show prints those entries that are within the range.
+func (r *topicReader) show(entries ...api.TopicEntry) error {
+	if end := slices.IndexFunc(entries, r.bounds.endsBefore); end >= 0 {
+		entries, r.ended = entries[:end], true
+	} else if len(entries) > 0 && entries[len(entries)-1].Number == r.bounds.To {
+		r.ended = true
+	}
+	return r.print(entries...)
+}
+
+// read prints the entries that the topic has now, and returns the last page.
+func (r *topicReader) read(ctx context.Context) (page api.TopicPage, err error) {
+	for page, err = range r.node.TopicPages(ctx, r.query) {
+		if r.limit > 0 {
+			page.Entries = page.Entries[:min(len(page.Entries), r.limit-r.count)]
+		}
+		if err = cmp.Or(err, r.trust.checkHead(page)); err == nil {
+			err = r.show(page.Entries...)
+		}
+		if r.query = r.query.After(page); err != nil || r.done() {
+			break
+		}
+	}
+	return page, err
+}
+
+// decisionTime is how long after --until a reader waits for blocks of an earlier time. An idle cluster makes no
+// block that could show that the time has come.
+const decisionTime = 3 * time.Second
+
+// follow prints new entries.
+func (r *topicReader) follow(ctx context.Context) error {
+	waiting, cancel := context.WithCancel(ctx)
+	defer cancel()
+	if !r.bounds.Until.IsZero() {
+		defer time.AfterFunc(time.Until(r.bounds.Until.Add(decisionTime)), cancel).Stop()
+	}
+	for e, err := range r.node.FollowTopic(waiting, r.query) {
+		if ctx.Err() == context.Canceled {
+			return nil // ctrl-C is the normal end
+		} else if waiting.Err() == context.Canceled {
+			_, err := r.read(ctx) // the silence may be that of a node that is down
+			return err
+		} else if err == nil {
+			err = r.show(e)
+		}
+		if err != nil || r.done() {
+			return err
+		}
+		r.query = api.TopicQuery{Topic: r.query.Topic, Writer: r.query.Writer, From: e.Number + 1}
+	}
+	return nil
+}
+
 func printTopicLog(c *cli.Context) error {
-	q, err := logQuery(c)
+	q, bounds, err := logQuery(c)
 	if err != nil {
 		return err
 	}
@@ -117,20 +175,12 @@ func printTopicLog(c *cli.Context) error {
 				return err
 			}
 		}
-		var page api.TopicPage
-		for page, err = range node.TopicPages(c.Context, q) {
-			if limit > 0 {
-				page.Entries = page.Entries[:min(len(page.Entries), limit-p.count)]
-			}
-			if err = cmp.Or(err, t.checkHead(page)); err == nil {
-				err = p.print(page.Entries...)
-			}
-			if err != nil {
-				return err
-			} else if q = q.After(page); limit > 0 && p.count == limit {
-				break
-			}
+		r := &topicReader{entryPrinter: p, node: node, trust: t, query: q, bounds: bounds, limit: limit}
+		page, err := r.read(c.Context)
+		if err != nil {
+			return err
 		}
+		follow = follow && !r.done() && (bounds.Until.IsZero() || time.Since(bounds.Until) < decisionTime)
 		if p.warnOfPruned(c.App.ErrWriter, page.Proof != nil); p.count == 0 {
 			if _, err := findTopic(c, node, q.Topic); follow && errors.Is(err, client.ErrNoTopic) {
 				fmt.Fprintf(c.App.ErrWriter, "abad: waiting for the topic %q, which does not exist yet\n", q.Topic)
@@ -140,25 +190,19 @@ func printTopicLog(c *cli.Context) error {
 				fmt.Fprintln(c.App.ErrWriter, "abad: the topic has no such entries")
 			}
 		}
-		if t.key != nil && page.End() {
+		switch {
+		case t.key == nil:
+		case r.ended:
+			fmt.Fprintln(c.App.ErrWriter, "abad: proved: no entry of this range is missing")
+		case page.End():
 			fmt.Fprintf(c.App.ErrWriter, "abad: proved: up to block %d, no entry is missing\n", page.Height)
-		} else if t.key != nil {
+		default:
 			fmt.Fprintf(c.App.ErrWriter, "abad: proved: up to the last of these entries, none is missing; at block %d, more follow\n", page.Height)
 		}
-		if !follow || limit > 0 && p.count == limit {
+		if !follow {
 			return nil
 		}
-		for e, err := range node.FollowTopic(c.Context, q) {
-			if c.Context.Err() == context.Canceled {
-				return nil // ctrl-C is the normal end
-			} else if err == nil {
-				err = p.print(e)
-			}
-			if err != nil || p.count == limit {
-				return err
-			}
-		}
-		return nil
+		return r.follow(c.Context)
 	})
 }
 
