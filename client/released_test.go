@@ -27,11 +27,11 @@ import (
 
 // unserved has the releases, and which of the client's methods their nodes cannot serve.
 var unserved = map[string][]string{
-	"fb49bce": {"Attest", "Attestation", "WaitAttestation", "Eras", "Members", "RawBlocks", "Openings", "TlogProof", "Fresh", "FreshStatus", "Find", "ProofAt", "Beacons", "TokenLists", "SendTokenLists"},
-	"112e69c": {"Openings", "TlogProof", "Fresh", "FreshStatus", "ProofAt", "Beacons", "TokenLists", "SendTokenLists"},
-	"34f4a9c": {"Fresh", "FreshStatus", "ProofAt", "Beacons", "TokenLists", "SendTokenLists"},
-	"9eec08b": {"Beacons", "TokenLists", "SendTokenLists"},
-	"c2a98e9": nil,
+	"fb49bce": {"Attest", "Attestation", "WaitAttestation", "Eras", "Members", "RawBlocks", "Openings", "TlogProof", "Fresh", "FreshStatus", "Find", "ProofAt", "Beacons", "TokenLists", "SendTokenLists", "TopicReceipts"},
+	"112e69c": {"Openings", "TlogProof", "Fresh", "FreshStatus", "ProofAt", "Beacons", "TokenLists", "SendTokenLists", "TopicReceipts"},
+	"34f4a9c": {"Fresh", "FreshStatus", "ProofAt", "Beacons", "TokenLists", "SendTokenLists", "TopicReceipts"},
+	"9eec08b": {"Beacons", "TokenLists", "SendTokenLists", "TopicReceipts"},
+	"c2a98e9": {"TopicReceipts"},
 }
 
 // withoutTopics are the releases before topics.

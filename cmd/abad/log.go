@@ -29,14 +29,16 @@ func logCommand() *cli.Command {
 			"For a sealed value (threshold encryption), the line shows the plaintext, always quoted and followed\n" +
 			"by the word sealed. If there is no plaintext, the reason follows. With --json, see the fields sealed\n" +
 			"and text.\n\n" +
-			"With --topic, a line has an entry's number, time, writer (the fingerprint of its key) and value, or\n" +
-			"\"\" pruned. The command checks each writer's signature. With --key or several nodes in --api, it also\n" +
-			"verifies that no entry is missing, out of order, or from a key that was not allowed. Without --topic,\n" +
-			"an entry is shown in quotes with the topic that it was sent to, whether or not it counts there.\n\n" +
+			"With --topic, a line has an entry's number, time, writer and value, or \"\" pruned if the value is gone.\n" +
+			"The writer is the fingerprint of its key, or its name in --signers. The command checks each writer's\n" +
+			"signature. With --key or several nodes in --api, it also verifies that no entry is missing, out of\n" +
+			"order, or from a key that was not allowed. With --follow, it ends 3 seconds after --until at the latest.\n\n" +
+			"Without --topic, an entry is shown in quotes with the topic that it was sent to. If the node says that\n" +
+			"it does not count there, (refused: ...) or (ignored: ...) follows. With --json, see the field refused.\n\n" +
 			"Examples:\n   abad log\n   abad log --from 12 --limit 100 --json\n   abad log --fresh --last 1\n" +
 			"   abad log --follow --last 10 --time\n   abad log --topic audit --follow\n" +
 			"   abad log --topic audit --since 7d --writer hr.pub --key cluster.toml\n" +
-			"   abad log --topic audit --since 2027-01-01 --until 2027-02-01",
+			"   abad log --topic audit --since 2027-01-01 --until 2027-02-01 --signers allowed_signers",
 		Flags: []cli.Flag{
 			apiFlag(),
 			&cli.StringFlag{Name: "from", Value: "1", Usage: "start at `BLOCK`, or at BLOCK.INDEX; with --topic, at the entry with this number"},
@@ -50,14 +52,14 @@ func logCommand() *cli.Command {
 			topicFlag("print the entries of the topic `NAME`"),
 			toFlag(), sinceFlag(), untilFlag(),
 			&cli.StringFlag{Name: "writer", TakesFile: true, Usage: "with --topic, print only the entries of this `KEY`: a file, a public key or a fingerprint"},
-			keyFlag(),
+			signersFlag(), keyFlag(),
 		},
 		Action: maxArgs(0, printLog),
 	}
 }
 
 func printLog(c *cli.Context) error {
-	if err := checkTopicFlags(c, []string{"to", "since", "until", "writer", "key"}, []string{"records"}); err != nil {
+	if err := checkTopicFlags(c, []string{"to", "since", "until", "writer", "signers", "key"}, []string{"records"}); err != nil {
 		return err
 	}
 	for _, name := range []string{"limit", "last"} {
@@ -87,18 +89,22 @@ func printLog(c *cli.Context) error {
 	out := bufio.NewWriter(c.App.Writer)
 	count := 0
 	var block api.Summary // of the last value, with --time
+	refusal := &refusals{node: node, errs: c.App.ErrWriter}
 	write := func(e api.Entry) error {
+		refused := refusal.of(c.Context, e)
 		if count++; c.Bool("time") {
 			if err := summarize(c.Context, node, e, &block); err != nil {
 				return err
 			} else if c.Bool("json") {
-				return json.NewEncoder(out).Encode(timedEntry{e, block.Time})
+				return json.NewEncoder(out).Encode(timedEntry{markedEntry{e, refused}, block.Time})
 			}
 			fmt.Fprint(out, blockTime(block.Time), " ")
+		} else if c.Bool("json") && refused != "" {
+			return json.NewEncoder(out).Encode(markedEntry{e, refused})
 		} else if c.Bool("json") {
 			return writeEntry(out, e)
 		}
-		_, err := fmt.Fprintf(out, "%d %d %s %s\n", e.Block, e.Index, e.ID, content(e))
+		_, err := fmt.Fprintf(out, "%d %d %s %s%s\n", e.Block, e.Index, e.ID, content(e), refusalNote(refused))
 		return err
 	}
 	log := &tail{node: node}
@@ -129,9 +135,15 @@ func printLog(c *cli.Context) error {
 	return apiError(c.String("api"), err)
 }
 
+// markedEntry is a line of abad log --json.
+type markedEntry struct {
+	api.Entry
+	Refused api.Outcome `json:"refused,omitempty"` // why a signed entry does not count in its topic
+}
+
 // timedEntry is a line of abad log --time --json.
 type timedEntry struct {
-	api.Entry
+	markedEntry
 	Time uint64 `json:"time"`
 }
 

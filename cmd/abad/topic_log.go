@@ -24,7 +24,14 @@ import (
 type entryPrinter struct {
 	out           *bufio.Writer
 	json          bool
+	names         signers
 	count, pruned int
+}
+
+// namedEntry is a line of abad log --topic --json.
+type namedEntry struct {
+	api.TopicEntry
+	WriterNames []string `json:"writer_names,omitempty"` // according to --signers
 }
 
 func newEntryPrinter(c *cli.Context) *entryPrinter {
@@ -40,9 +47,9 @@ func (p *entryPrinter) print(entries ...api.TopicEntry) error {
 			value += " pruned"
 		}
 		if p.json {
-			_ = json.NewEncoder(p.out).Encode(e) // Flush has the error
+			_ = json.NewEncoder(p.out).Encode(namedEntry{e, p.names[e.Writer]}) // Flush has the error
 		} else {
-			fmt.Fprintln(p.out, e.Number, blockTime(e.Time), e.Writer.Fingerprint(), value)
+			fmt.Fprintln(p.out, e.Number, blockTime(e.Time), p.names.name(e.Writer), value)
 		}
 	}
 	return p.out.Flush()
@@ -166,6 +173,9 @@ func printTopicLog(c *cli.Context) error {
 		return err
 	}
 	follow, limit, p := c.Bool("follow"), c.Int("limit"), newEntryPrinter(c)
+	if p.names, err = loadSigners(c); err != nil {
+		return err
+	}
 	if !follow {
 		limit = cmp.Or(limit, c.Int("last")) // and not those that come meanwhile
 	}

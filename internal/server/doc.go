@@ -12,6 +12,7 @@
 //	POST /v1/topics/{name}      append a signed entry; POST /v1/topics appends several
 //	GET  /v1/topics/{name}      a page of its entries, with a proof on request; GET /v1/topics lists topics
 //	GET  /v1/topic-stream/{name}  the same without end, as server-sent events
+//	GET  /v1/topic-receipts     which of the entries in the log count, from a position on
 //	POST /v1/decisions/{name}   this node's vote on a one-shot decision: {"vote": true}
 //	GET  /v1/decisions/{name}   its state; ?wait=30s waits until it is certified
 //	GET  /v1/decisions          a page of them, ?from=0&limit=100; DELETE one to forget it

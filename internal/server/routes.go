@@ -70,6 +70,7 @@ func (s *Server) table() map[string]methods {
 		"/v1/topics":                      {http.MethodGet: s.listTopics, http.MethodPost: s.ofMembers(s.postEntries)},
 		topicPath:                         {http.MethodGet: s.getTopic, http.MethodPost: s.ofMembers(s.postEntry)},
 		topicStreamPath:                   {http.MethodGet: s.getTopicStream},
+		topicReceiptsPath:                 {http.MethodGet: s.getTopicReceipts},
 		"/v1/topic-records":               {http.MethodGet: s.getTopicRecords},
 		"/v1/status":                      {http.MethodGet: s.getStatus},
 		"/v1/session":                     {http.MethodPost: bare(s.postSession), http.MethodDelete: bare(s.deleteSession)},
@@ -244,6 +245,7 @@ var ownLimit = map[string]bool{
 	"/healthz": true, "/readyz": true, "/v1/values": true, "/v1/values/stream": true, "/v1/bulk": true, "/v1/log": true, "/v1/log/stream": true, "/v1/blocks": true, "/v1/backup": true,
 	"/v1/beacons": true, "/{chain}/public/{round}": true, "/v1/decisions/{name...}": true, "/v1/agreements/{name...}": true, "/v1/attestations/{name...}": true,
 	"/tlog/tile/{path...}": true, "/tlog/add-checkpoint": true, "/v1/values/{id}/tlog-proof": true, "/v1/topics": true, topicPath: true, topicStreamPath: true,
+	topicReceiptsPath: true,
 }
 
 // counted puts a handler under the shared limit, unless its path has its own.

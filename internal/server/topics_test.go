@@ -98,7 +98,7 @@ func TestTopicsOfAnOlderProtocol(t *testing.T) {
 	s := serve(t, func(conf *server.Config) { conf.Node = server.Of(c.Nodes[0]) })
 	e := signEntry(t, c.Nodes[0], topic.Entry{Topic: "a", Value: []byte("x")})
 	s.want(s.call("POST", "/v1/topics/a", armored(e)), 501, "abad member renew")
-	for _, path := range []string{"/v1/topics", "/v1/topics/a", "/v1/topics/a?wait=1s", "/v1/topic-stream/a", "/v1/topic-records"} {
+	for _, path := range []string{"/v1/topics", "/v1/topics/a", "/v1/topics/a?wait=1s", "/v1/topic-stream/a", "/v1/topic-records", "/v1/topic-receipts"} {
 		s.want(s.call("GET", path, ""), 501, "abad member renew")
 	}
 	s.want(s.call("POST", "/v1/values", string(e.Encode())), 200, "")
