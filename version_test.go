@@ -1,6 +1,7 @@
 package abad
 
 import (
+	"fmt"
 	"os"
 	"runtime/debug"
 	"strings"
@@ -16,6 +17,22 @@ func TestVersionInReadme(t *testing.T) {
 	}
 	if want := "This is version " + Version + "."; !strings.Contains(string(readme), want) {
 		t.Errorf("README.md does not say %q", want)
+	}
+}
+
+// The libraries are released with the daemon, and carry its version.
+func TestVersionOfLibraries(t *testing.T) {
+	for file, line := range map[string]string{
+		"python/pyproject.toml":       `version = "%s"`,
+		"python/src/abad/__init__.py": `__version__ = "%s"`,
+	} {
+		text, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if want := fmt.Sprintf(line, Version); !strings.Contains(string(text), "\n"+want) {
+			t.Errorf("no line of %s begins with %q", file, want)
+		}
 	}
 }
 

@@ -14,6 +14,8 @@ from typing import Any
 
 import abad
 
+RANGE = "from", "to", "since", "until"
+
 clients: dict[str, abad.Client] = {}
 connecting, printing = Lock(), Lock()
 
@@ -42,7 +44,7 @@ def perform(r: dict[str, Any]) -> object:
         case "verify":
             return abad.verify_value(r["key"], r["proof"])
         case "verify_topic":
-            return abad.verify_topic(r["key"], r["proof"])
+            return abad.verify_topic(r["key"], r["proof"], **given(*RANGE))
     client, value = connect(r["client"]), base64.b64decode(r.get("value", ""))
     match r["op"]:
         case "status":
@@ -55,23 +57,34 @@ def perform(r: dict[str, Any]) -> object:
             return client.log(**given("from", "follow", "fresh"))
         case "prove":
             return client.prove(r["id"])
+        case "topics":
+            return client.topics(**given("prefix", "fresh"))
     topic = client.topic(r["topic"])
     match r["op"]:
         case "append":
-            return topic.append(value, signer(), **given("if_count"))
+            return topic.append(value, signer(), **given("if_count", "id"))
         case "set_writers":
-            return topic.set_writers(r["writers"], signer())
+            return topic.set_writers(r["writers"], signer(), **given("anybody", "owner", "if_version", "id"))
+        case "transfer":
+            return topic.transfer(r["owner"], signer(), **given("if_version", "id"))
+        case "policy":
+            return topic.policy(**given("fresh"))
         case "entries":
-            return topic.entries(**given("from", "follow", "fresh"))
+            return topic.entries(**given(*RANGE, "last", "offset", "writer", "changes", "follow", "fresh"))
         case "last":
             return topic.last(**given("fresh"))
         case "prove_topic":
-            return topic.prove()
+            return topic.prove(**given(*RANGE, "fresh"))
     raise LookupError(r["op"])
 
 
 def encode(value: Any) -> object:
-    return base64.b64encode(value).decode() if isinstance(value, bytes) else asdict(value)
+    if isinstance(value, bytes):
+        return base64.b64encode(value).decode()
+    try:
+        return asdict(value)
+    except abad.Refused:  # for the value of a last entry that is pruned
+        return {**vars(value), "value": None}
 
 
 def handle(request: dict[str, Any]) -> None:

@@ -1,22 +1,42 @@
 """The cluster's signatures: BLS12-381, with signatures in G1 and keys in G2."""
 
+import os
 import sys
 from functools import lru_cache
 from hashlib import sha256
-from threading import Lock
+from threading import Lock, RLock
 
+from . import _fork as fork
 from ._members import from_hex
 
 KEY_SIZE, SIGNATURE_SIZE = 96, 48
 
-_lock = Lock()  # threads that check the same signature wait for the first one's result
+
+class _Turn:
+    """Threads that check the same signature wait for the first one's result."""
+
+    def __init__(self) -> None:
+        self._lock = Lock()
+        fork.register(self)
+
+    def after_fork(self) -> None:
+        self._lock = Lock()
+
+    def lock(self) -> Lock:
+        fork.generation()
+        return self._lock
+
+
+_turn, _importing = _Turn(), RLock()
+if hasattr(os, "register_at_fork"):  # a child could never finish an import that another thread has begun
+    os.register_at_fork(before=_importing.acquire, after_in_parent=_importing.release, after_in_child=_importing.release)
 
 
 def parse_key(text: str) -> bytes:
     """Checks only the form of a key. From a file, it may have a byte order mark and a line end."""
     key = from_hex(text.removeprefix("\ufeff").strip()) if isinstance(text, str) else None
     if key is None or len(key) != KEY_SIZE:
-        raise ValueError(f"the key of a cluster is {2 * KEY_SIZE} hexadecimal digits")
+        raise ValueError(f"the key of a cluster is {2 * KEY_SIZE} hexadecimal digits, which cluster_key reads from a cluster.toml")
     return key
 
 
@@ -33,21 +53,23 @@ def _load() -> None:
 
     It also raises the recursion limit so far that deeply nested JSON would crash the interpreter.
     """
-    limit = sys.getrecursionlimit()
-    try:
-        import py_ecc.bls  # noqa: F401
-    finally:
-        sys.setrecursionlimit(limit)
+    with _importing:
+        limit = sys.getrecursionlimit()
+        try:
+            import py_ecc.bls
+            import py_ecc.optimized_bls12_381  # noqa: F401
+        finally:
+            sys.setrecursionlimit(limit)
 
 
 def is_key(key: bytes) -> bool:
-    with _lock:
+    with _turn.lock():
         return len(key) == KEY_SIZE and _is_key(key)
 
 
 def signed(key: bytes, message: bytes, signature: bytes) -> bool:
     """The key must be valid."""
-    with _lock:
+    with _turn.lock():
         return len(signature) == SIGNATURE_SIZE and _signed(key, message, signature)
 
 

@@ -6,16 +6,19 @@ from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass
 from math import inf
+from numbers import Real
 from time import monotonic
 from typing import Any, Self, TypeVar
 
 from . import _tls as tls
+from ._arguments import flag, mistyped, trim
 from ._block import sha
 from ._bls import parse_key
 from ._cluster import MAX_STATUS, TURN, Call, Cluster, Exhausted, Node, reading
-from ._config import Path, is_loopback, parse_address, parse_token, read_cluster, read_text
+from ._config import Path, is_loopback, parse_addresses, parse_token, read_cluster, read_text
 from ._errors import Refused, need
 from ._http import Failure, malformed
+from ._listing import ListedTopic, list_topics
 from ._log import MAX_PAGE, Position, Reader, Value, parse_item, parse_position
 from ._topic import Topic, as_bytes
 from ._value import ProvedValue, verify_value
@@ -42,6 +45,7 @@ class Receipt:
 def parse_id(key: str | uuid.UUID) -> str:
     """Returns the id for an idempotency key, as the nodes derive it."""
     key = str(key) if isinstance(key, uuid.UUID) else key
+    key = trim(key) if isinstance(key, str) and key.endswith("\n") else key  # a line that the command has printed
     key = key[1:-1] if isinstance(key, str) and re.fullmatch('".*"', key) else key
     if not isinstance(key, str) or not re.fullmatch("[ -~]{1,128}", key):
         raise ValueError("an id is a UUID, or 1 to 128 characters of printable ASCII")
@@ -75,10 +79,12 @@ class Client:
         timeout: float = 60,
     ) -> None:
         file = None if cluster is None else read_cluster(cluster)
-        members, token, roots = file.members if file else {}, parse_token(token or ""), read_text(ca) if ca else None
-        addresses = list(members if urls is None else dict.fromkeys(map(parse_address, urls.split(",") if isinstance(urls, str) else urls)))
+        members, token, roots = file.members if file else {}, parse_token(token), None if ca is None or ca == "" else read_text(ca)
+        addresses = list(members) if urls is None else parse_addresses(urls)
         if not addresses:
             raise ValueError("no address: pass urls, or a cluster.toml whose nodes have an api")
+        if isinstance(timeout, bool) or not isinstance(timeout, int | float | Real):
+            raise mistyped("timeout", "a number of seconds", timeout)
         if not 0 < timeout < inf:
             raise ValueError("the timeout is a positive number of seconds")
         for address in addresses:
@@ -100,6 +106,10 @@ class Client:
 
     def topic(self, name: str) -> Topic:
         return Topic(self._cluster, name)
+
+    def topics(self, prefix: str = "", *, fresh: bool = False) -> Iterator[ListedTopic]:
+        """Iterates over the topics whose names begin with `prefix`, in the order of their names. The list is not proved."""
+        return list_topics(self._cluster, prefix, flag("fresh", fresh))
 
     def status(self) -> dict[str, Any]:
         """Returns the status of one node, which is ready if any is."""
@@ -160,7 +170,7 @@ class Client:
         None takes the word of f+1 nodes. So does all of a `fresh` read, which misses nothing that was acknowledged before it.
         """
         cluster, call, name = self._cluster, self._cluster.call(), self._name(id, position)
-        key = cluster.key and cluster.proving_key(call)
+        fresh, key = flag("fresh", fresh), cluster.key and cluster.proving_key(call)
 
         def value_at(node: Node, query: dict[str, object]) -> Value | None:
             if not key:
@@ -190,8 +200,8 @@ class Client:
         With `follow` it waits for new values, and for nodes that are down, without a time limit. With `fresh`, f+1 nodes confirm all up to
         the end that the log has when the iteration begins.
         """
-        reader = Reader(self._cluster, parse_position(start))
-        return reader.follow(fresh) if follow else reader.pages(fresh)
+        reader, fresh = Reader(self._cluster, parse_position(start)), flag("fresh", fresh)
+        return reader.follow(fresh) if flag("follow", follow) else reader.pages(fresh)
 
     @staticmethod
     def _name(id: str | uuid.UUID | None, position: str | None) -> str | Position:

@@ -12,14 +12,16 @@ from math import inf
 from queue import Empty, SimpleQueue
 from threading import Condition, Event, Thread
 from time import monotonic
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, NamedTuple, NoReturn, TypeVar
 
 from urllib3 import HTTPResponse
 
+from . import _fork as fork
 from ._bls import KEY_SIZE, is_key, trusted_key
 from ._errors import Error, ProofError, Refused, Unavailable, Unknown
 from ._http import Answer, Endpoint, Failure, Meter, malformed, read
 from ._keys import verify_eras
+from ._recency import Recency, Standing, read_standing
 
 T = TypeVar("T")
 
@@ -52,6 +54,7 @@ class Report(NamedTuple):
     offset: float  # seconds to add to this machine's clock otherwise
     rules: int
     max_value: int
+    standing: Standing
 
 
 class Node(Endpoint):
@@ -59,12 +62,14 @@ class Node(Endpoint):
     came = -inf
     asked: float | None = None  # when the request for its status began that is under way
     size = 0  # of the cluster, as it has last said
+    cluster = ""  # the last that the client has believed it to be in
 
 
 class Call:
     """The time of one call."""
 
     def __init__(self, timeout: float) -> None:
+        fork.generation()
         self.began = monotonic()
         self.deadline = self.began + timeout
         self.timeouts: Counter[Node] = Counter()
@@ -134,8 +139,23 @@ class Cluster:
         self._may_submit = False  # a node has confirmed the token's role
         self._first = 0  # where the next tour begins
         self._changed, self.closed = Condition(), Event()
+        self.recency = Recency()
+        fork.register(self)
+
+    def after_fork(self) -> None:
+        was_closed, self._changed, self.closed = self.closed.is_set(), Condition(), Event()
+        if was_closed:
+            self.closed.set()
+        self.recency.after_fork()
+        for node in self.nodes:
+            node.asked = None
+            node.after_fork()
+
+    def __reduce__(self) -> NoReturn:
+        raise TypeError("cannot pickle an abad.Client or its topics, which have connections and a token: make a client in each process")
 
     def close(self) -> None:
+        fork.generation()
         self.closed.set()
         for node in self.nodes:
             node.most_idle = 0  # also for requests that are under way
@@ -187,7 +207,8 @@ class Cluster:
         rules = s.integer("rules")
         id_height = height + s.integer("behind") if rules >= 2 and not id_time else None
         cluster, follower = s.hex("cluster", 32).hex(), s.raw.get("node") == -1
-        return Report(cluster, s.integer("nodes"), height, s.flag("ready"), follower, id_height, offset, rules, s.integer("max_value"))
+        node.sends_codes, nodes = rules >= TOPIC_RULES, s.integer("nodes")
+        return Report(cluster, nodes, height, s.flag("ready"), follower, id_height, offset, rules, s.integer("max_value"), read_standing(s))
 
     def _refresh(self, node: Node, early: bool) -> None:
         report: Report | Failure
@@ -199,6 +220,10 @@ class Cluster:
             proof = error if isinstance(error, ProofError) else None
             report = Failure(f"its key does not follow from the client's: {error}", "other_cluster", 412, proof=proof)
         with self._changed:
+            if isinstance(report, Report) and node.cluster and report.cluster not in (node.cluster, self._id or self._usual_id()):
+                # It gets no vote, or a client that is not sure of its cluster yet would follow the addresses to another one.
+                report = Failure(f"it is in cluster {report.cluster[:8]}, and was in {node.cluster[:8]}", "other_cluster", 412)
+            node.cluster = report.cluster if isinstance(report, Report) else node.cluster
             node.report, node.came, node.asked = report, monotonic(), None
             node.size = report.nodes if isinstance(report, Report) else node.size
             usual = self._usual_id()

@@ -1,16 +1,9 @@
 """Signed entries and the keys of their writers: docs/proofs.md, "A signed entry"."""
 
-import os
 import re
 from dataclasses import dataclass
 from hashlib import sha512
-from typing import Self
 
-from cryptography.exceptions import UnsupportedAlgorithm
-from cryptography.hazmat.primitives import serialization
-from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
-
-from ._config import read_text
 from ._members import from_base64, to_base64
 
 KEY_TYPE, NAMESPACE = b"ssh-ed25519", b"abad-entry"
@@ -38,14 +31,6 @@ def key_bytes(text: str) -> bytes:
     """Returns nothing unless this is exactly a key's text."""
     key = (from_base64(text.partition(" ")[2]) or b"")[-32:]
     return key if len(key) == 32 and key_text(key) == text else b""
-
-
-def writer_key(line: str) -> str:
-    """Returns the key in a line of a .pub file, without its comment."""
-    text = " ".join(line.removeprefix("\ufeff").split()[:2]) if isinstance(line, str) else ""
-    if not key_bytes(text):
-        raise ValueError('a writer is an SSH public key like "ssh-ed25519 AAAA..."')
-    return text
 
 
 def is_name(name: str) -> bool:
@@ -77,41 +62,3 @@ class Policy:
 
     def is_valid(self) -> bool:
         return self.owner != NO_KEY and len(self.writers) <= (0 if self.anybody else MAX_WRITERS)
-
-
-class Signer:
-    """A writer's Ed25519 key. `public_key` is like "ssh-ed25519 AAAA..."."""
-
-    def __init__(self, key: Ed25519PrivateKey) -> None:
-        self._key = key
-        self.public_key = key_text(key.public_key().public_bytes_raw())
-
-    @classmethod
-    def generate(cls) -> Self:
-        return cls(Ed25519PrivateKey.generate())
-
-    @classmethod
-    def load(cls, path: str | os.PathLike[str], password: bytes | None = None) -> Self:
-        """Reads a private key file of ssh-keygen or abad topic keygen."""
-        return cls.parse(read_text(path), password)
-
-    @classmethod
-    def parse(cls, text: str, password: bytes | None = None) -> Self:
-        """Takes the text of such a file. A password needs the package bcrypt."""
-        try:
-            key = serialization.load_ssh_private_key(text.encode(), password)
-        except (ValueError, TypeError, UnsupportedAlgorithm) as error:
-            raise ValueError(f"cannot read the OpenSSH private key: {error}") from None
-        if not isinstance(key, Ed25519PrivateKey):
-            raise ValueError("the key is not an Ed25519 key: ssh-keygen -t ed25519 makes one")
-        return cls(key)
-
-    def export(self) -> str:
-        """Returns the text of a private key file, without a password."""
-        return self._key.private_bytes(
-            serialization.Encoding.PEM, serialization.PrivateFormat.OpenSSH, serialization.NoEncryption()
-        ).decode()
-
-    def sign(self, message: bytes) -> bytes:
-        """Returns the entry with this message, as it is in the log."""
-        return b"\xff" + NAMESPACE + key_bytes(self.public_key) + self._key.sign(signed_bytes(message)) + message

@@ -28,6 +28,7 @@ MAX_COMMAS, MAX_BRACKETS = 1 << 17, 1 << 14
 SLOW_LINK = 16 << 10  # a request gets another second for so many bytes
 MAX_DRAIN = 10.0  # seconds more for the answer to a large body, which may still be in the kernel's buffers
 PASSING = (408, 429, 502, 503, 504, 507)
+PROXY_PASSING = (*PASSING, 500, *range(520, 525))  # the last are Cloudflare's for a server that is down
 
 
 @dataclass(eq=False)
@@ -48,6 +49,10 @@ def malformed(reason: str) -> Failure:
     return Failure(f"invalid API response: {reason}", "malformed")
 
 
+def _seconds(retry_after: str) -> int:
+    return int(retry_after) if retry_after.isdecimal() and len(retry_after) < 10 else 0
+
+
 class Answer(Members):
     @classmethod
     def parse(cls, data: bytes) -> "Answer":
@@ -56,7 +61,7 @@ class Answer(Members):
         try:
             return cls(json.loads(data.decode()))
         except (ValueError, RecursionError):
-            raise malformed("it is not JSON: is another service at this address?") from None
+            raise malformed("it is not JSON: is a proxy or another service at this address?") from None
 
     def malformed(self, reason: str) -> Exception:
         return malformed(reason)
@@ -65,9 +70,8 @@ class Answer(Members):
         message, hint, code = self.string("error"), self.string("hint"), self.string("code")[:64]
         if not message:
             raise malformed("an error has no reason")
-        seconds = int(retry_after) if retry_after.isdecimal() and len(retry_after) < 10 else 0
         passing = status in PASSING or code == "uncertified"
-        return Failure(f"{message} ({hint})" if hint else message, code, status, passing, retry_after=seconds)
+        return Failure(f"{message} ({hint})" if hint else message, code, status, passing, retry_after=_seconds(retry_after))
 
 
 class Meter(io.RawIOBase):
@@ -109,6 +113,9 @@ def _unreachable(error: BaseException, sent: bool) -> Failure:
     if isinstance(error, ssl.SSLCertVerificationError):
         hint = "use the cluster's current cluster.toml, or pass ca="
         return Failure(f"the client does not trust the node's certificate: {error.verify_message} ({hint})", "unreachable", sent=sent)
+    alert = str(getattr(error, "reason", "")) if isinstance(error, ssl.SSLError) else ""
+    if alert.endswith(("PROTOCOL_VERSION", "UNSUPPORTED_PROTOCOL", "HANDSHAKE_FAILURE")):
+        return Failure(f"the TLS handshake fails ({alert}): clients need TLS 1.3, so turn it on at a proxy", "unreachable", sent=sent)
     timed_out = isinstance(error, TimeoutError)
     reason = "timed out" if timed_out else str(error) or type(error).__name__
     return Failure(f"no answer: {reason}", "unreachable", passing=True, sent=sent, timed_out=timed_out)
@@ -129,6 +136,11 @@ class Endpoint:
         self._left: dict[str, float] = {}  # when the client last moved on from each IP address of the name
         self._ip = ""  # the one in use, if there are several
         self.checked = False  # no connection is newer than the last status
+        self.sends_codes = False  # its status is of a release whose errors all have one
+
+    def after_fork(self) -> None:
+        self._lock = Lock()
+        self.close()  # only this process's descriptors: nothing is sent
 
     def describe(self, failure: Failure) -> str:
         """Returns a text that is safe in a log and on a terminal."""
@@ -221,7 +233,7 @@ class Endpoint:
                 connection.request("GET" if body is None else "POST", url, pieces, headers, preload_content=False, decode_content=False)
             response = connection.getresponse()
             if response.status != 200:
-                refusal, reusable = _refusal(response), response.isclosed() and response.length_remaining == 0
+                refusal, reusable = _refusal(response, self.sends_codes), response.isclosed() and response.length_remaining == 0
                 raise refusal
             yield response, meters[0]
             reusable = response.isclosed()
@@ -263,14 +275,24 @@ def read(response: HTTPResponse, most: int) -> bytes:
     return bytes(data)
 
 
-def _refusal(response: HTTPResponse) -> Failure:
-    if response.status == 202:
+def _refusal(response: HTTPResponse, sends_codes: bool) -> Failure:
+    status, retry_after = response.status, response.headers.get("Retry-After", "")
+    if status == 202:
         return Failure("the value is not in a block yet", "pending", passing=True)
-    try:
-        return Answer.parse(read(response, MAX_HEAD)).refusal(response.status, response.headers.get("Retry-After", ""))
-    except Failure:
-        hint = "redirects are not followed" if response.status // 100 == 3 else "is a proxy or another service at this address, or https?"
-        return Failure(f"status {response.status}, not from abad: {hint}", "malformed", passing=response.status in PASSING)
+    with suppress(Failure):
+        refusal = Answer.parse(read(response, MAX_HEAD)).refusal(status, retry_after)
+        if (refusal.code or not sends_codes) and status not in (407, 502, 504):
+            return refusal
+    # The failure gets no status, since a proxy does not speak for the node: that may have seen the request.
+    if status // 100 == 3:
+        hint = "a proxy or another service redirects, and redirects are not followed"
+    elif status in PROXY_PASSING or status in (401, 403, 407, 413):
+        hint = f"a proxy refuses the request ({http.client.responses.get(status, 'the node is out of its reach')})"
+    else:
+        hint = "is a proxy or another service at this address, or https?"
+    return Failure(
+        f"status {status}, not from abad: {hint}", "malformed", passing=status in PROXY_PASSING, retry_after=_seconds(retry_after)
+    )
 
 
 def events(response: HTTPResponse) -> Iterator[tuple[bytes, bytes]]:

@@ -4,6 +4,7 @@ from typing import NamedTuple
 
 from . import _bls as bls
 from . import _cbor as cbor
+from ._arguments import parsed
 from ._block import Header, read_header, sha
 from ._errors import ProofError, invalid, need
 from ._members import Members, from_hex, utf8
@@ -65,7 +66,7 @@ def check_signer(trusted: bytes, links: list[Link], signed: Signed) -> str:
 
 def verify_eras(key: str, document: object) -> str:
     """Checks the answer of GET /v1/eras, and returns the cluster's newest key."""
-    trusted, m = bls.trusted_key(key), Members(document)
+    trusted, m = bls.trusted_key(key), Members(parsed(document))
     named, links = m.string("key"), cbor.decode(read_links, m.base64("links"), "encoding")
     need(_follow(trusted, links).hex() == named, "key", "the links do not lead to the named key")
     return named
@@ -73,7 +74,7 @@ def verify_eras(key: str, document: object) -> str:
 
 def verify_decision(key: str, document: object) -> tuple[str, bool]:
     """Checks the answer of GET /v1/decisions/NAME, and returns the name and the outcome."""
-    trusted, m = bls.trusted_key(key), Members(document)
+    trusted, m = bls.trusted_key(key), Members(parsed(document))
     need(m.has("value"), "encoding", "it has no value")
     name, value, proof = m.string("name"), m.flag("value"), m.child("proof")
     message = b"abad/decided/v1" + proof.hex("cluster", 32) + proof.integer("era").to_bytes(8) + sha(utf8(name)) + bytes([value])
@@ -87,7 +88,7 @@ def verify_decision(key: str, document: object) -> tuple[str, bool]:
 
 def verify_attestation(key: str, document: object) -> tuple[str, bytes]:
     """Checks the answer of GET /v1/attestations/TOPIC, and returns the topic and the value."""
-    trusted, m = bls.trusted_key(key), Members(document)
+    trusted, m = bls.trusted_key(key), Members(parsed(document))
     topic, value = m.string("topic"), m.base64("value")
     check_signer(trusted, [], Signed("", b"abad/attested/v1" + sha(utf8(topic)) + sha(value), m.hex("certificate")))
     return topic, value
@@ -95,7 +96,7 @@ def verify_attestation(key: str, document: object) -> tuple[str, bytes]:
 
 def verify_beacon(key: str, document: object) -> tuple[int, bytes]:
     """Checks the answer of GET /public/ROUND with the key of that round, and returns the round and its randomness."""
-    trusted, m = bls.trusted_key(key), Members(document)
+    trusted, m = bls.trusted_key(key), Members(parsed(document))
     number, signature = m.integer("round"), m.hex("signature")
     need(m.string("randomness") == sha(signature).hex(), "value", "the randomness is not the hash of the signature")
     check_signer(trusted, [], Signed("", sha(number.to_bytes(8)), signature))

@@ -7,6 +7,8 @@ from dataclasses import dataclass
 from math import inf
 from typing import NamedTuple
 
+from . import _fork as fork
+from ._arguments import mistyped, shown, trim
 from ._cluster import Call, Cluster, Node, reading
 from ._http import Answer, Failure, events, malformed
 
@@ -26,9 +28,11 @@ class Position(NamedTuple):
 
 
 def parse_position(text: str | int) -> Position:
-    match = re.fullmatch(r"([0-9]{1,15})(?:\.([0-9]{1,15}))?", str(text)) if isinstance(text, str | int) else None
+    if isinstance(text, bool) or not isinstance(text, str | int):
+        raise mistyped("a position", 'a block, or a text like "12.3"', text)
+    match = re.fullmatch(r"([0-9]{1,15})(?:\.([0-9]{1,15}))?", trim(str(text)))
     if not match or not int(match[1]):
-        raise ValueError(f'a position is a block from 1 on, and perhaps an index, like "12.3", not {text!r:.40}')
+        raise ValueError(f'a position is a block from 1 on, and perhaps an index, like "12.3", not {shown(str(text))}')
     return Position(int(match[1]), int(match[2] or 0))
 
 
@@ -126,11 +130,12 @@ class Reader:
         while True:
             with reading():
                 node, stream, item = self.cluster.tour(Call(inf), self._open)
+            generation = fork.generation()
             with closing(stream):
                 try:
                     while item and not self.cluster.closed.is_set():
                         yield from self._advance(item)
-                        item = next(stream, None)
+                        item = next(stream, None) if fork.generation() == generation else None  # the stream is the parent's
                 except Failure:
                     pass  # if it lasts, it is the first thing that the next stream meets
             self.cluster.leave(node)

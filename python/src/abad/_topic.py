@@ -3,35 +3,57 @@
 import json
 import re
 import secrets
-import time
-from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
-from datetime import UTC, datetime
-from math import inf
+import uuid
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass, fields, replace
+from datetime import date, timedelta
 from typing import Any
 
+from ._arguments import EPOCH, flag, instant, integer, mistyped, shown
 from ._block import sha
-from ._cluster import MIN_PAUSE, TURN, Call, Cluster, Exhausted, Node, reading
-from ._entry import NONCE, Policy, Signer, is_name, key_bytes, writer_key
+from ._cluster import Call, Cluster, Exhausted, Node, reading
+from ._entry import NONCE, Policy, is_name, key_bytes
 from ._errors import Refused
 from ._http import Failure, malformed
-from ._members import MAX_INTEGER, to_base64
-from ._pages import Checker, Entry, Page, Query, verify_topic
+from ._members import to_base64
+from ._pages import Entry, Page, Query, verify_topic
+from ._reading import PageReader
+from ._signer import Signer, as_signer, sign_within
+from ._writers import PublicKey, public_key, public_keys
 
-MAX_RECEIPTS, MAX_PAGE = 4 << 10, 24 << 20  # a page has about 2 MiB of values, and one entry more
+MAX_RECEIPTS = 4 << 10
+RECENT_CHANGES = 100  # among which a repeated call looks for its change
+
+Time = date | int | str  # a datetime is a date
 
 
 def as_bytes(value: bytes | str) -> bytes:
-    data = value.encode() if isinstance(value, str) else bytes(memoryview(value))
+    if isinstance(value, str) and re.search("[\ud800-\udfff]", value):  # a UnicodeEncodeError would have the text
+        raise ValueError("the value has a lone surrogate: pass bytes")
+    try:
+        data = value.encode() if isinstance(value, str) else bytes(memoryview(value))
+    except TypeError:
+        raise mistyped("the value", "bytes or a text", value) from None
     if not data:
         raise Refused("a value has at least one byte", 422, "unprocessable")
     return data
 
 
-def _count(name: str, n: int, least: int) -> int:
-    if type(n) is not int or not least <= n <= MAX_INTEGER:
-        raise ValueError(f"{name} is an integer from {least} to 2^53 - 1")
-    return n
+def _nonce(id: str | uuid.UUID | None) -> str:
+    nonce = secrets.token_hex(16) if id is None else str(id) if isinstance(id, uuid.UUID) else id
+    if not isinstance(nonce, str) or not re.fullmatch(NONCE, nonce):
+        raise ValueError("the id of an entry is a text of 1 to 64 of a-z A-Z 0-9 - _")
+    return nonce
+
+
+@contextmanager
+def _unsent() -> Iterator[None]:
+    """Gives the failure of a read before a write the error of a write that no node has seen."""
+    try:
+        yield
+    except Exhausted as failed:
+        raise Refused(*failed.facts()) from None
 
 
 @dataclass(frozen=True)
@@ -43,6 +65,37 @@ class TopicReceipt:
     index: int
 
 
+@dataclass(frozen=True)
+class TopicPolicy(Policy):
+    """The policy of a topic, whose `version` counts from 1."""
+
+    version: int = 0
+
+
+class PrunedLast(Entry):
+    """A last entry without its value. Its number is still good for a condition, but a lookup must not find nothing in it."""
+
+    @property
+    def value(self) -> bytes:
+        raise Refused(f"the value of entry {self.number} is pruned: ask an archive, or write it again", 410, "pruned")
+
+    @value.setter
+    def value(self, _: object) -> None:
+        pass
+
+    def _plain(self) -> Entry:
+        return Entry(**{**vars(self), "value": None})
+
+    def __repr__(self) -> str:
+        return repr(self._plain())
+
+    def __eq__(self, other: object) -> bool:
+        return self._plain() == other
+
+    def __hash__(self) -> int:
+        return hash(self._plain())
+
+
 class Topic:
     """A named sequence of signed entries. `Client.topic` returns one.
 
@@ -51,43 +104,88 @@ class Topic:
     """
 
     def __init__(self, cluster: Cluster, name: str) -> None:
-        if not isinstance(name, str) or not is_name(name):
+        if not isinstance(name, str):
+            raise mistyped("the name of a topic", "a text", name)
+        if not is_name(name):
             raise ValueError(
-                f'{name!r:.300} is no topic: use up to 255 of a-z 0-9 . - _ @ : +, in parts between "/" that are not "." or ".."'
+                f'{shown(name)} is no topic: use up to 255 of a-z 0-9 . - _ @ : +, in parts between "/" that are not "." or ".."'
             )
         self._cluster, self.name = cluster, name
 
-    def append(self, value: bytes | str, signer: Signer, *, if_count: int | None = None, id: str | None = None) -> TopicReceipt:
+    def append(self, value: bytes | str, signer: Signer, *, if_count: int | None = None, id: str | uuid.UUID | None = None) -> TopicReceipt:
         """Signs an entry and appends it, if the topic has `if_count` entries. With the same `id`, a repeated call is the same entry.
 
         Raises `Refused` if it does not count, with codes like "condition_failed" and "not_allowed", and `Unknown` if it may.
         """
-        condition = "" if if_count is None else f"if-count {_count('if_count', if_count, 0)}\n"
-        return self._write(self._cluster.call(), signer, condition, as_bytes(value), id)
+        condition = "" if if_count is None else f"if-count {integer('if_count', if_count, 0)}\n"
+        return self._write(self._cluster.call(), as_signer(signer), condition, as_bytes(value), _nonce(id))
 
-    def set_writers(self, writers: Iterable[str], signer: Signer, *, anybody: bool = False) -> TopicReceipt:
-        """Replaces the keys that may write besides the owner, who must sign. It creates the topic if there is none."""
-        policy = Policy(
-            signer.public_key, tuple(dict.fromkeys(map(writer_key, [writers] if isinstance(writers, str) else writers))), anybody
-        )
+    def set_writers(
+        self,
+        writers: Iterable[PublicKey] | PublicKey,
+        signer: Signer,
+        *,
+        anybody: bool = False,
+        owner: PublicKey | None = None,
+        if_version: int | None = None,
+        id: str | uuid.UUID | None = None,
+    ) -> TopicReceipt:
+        """Replaces the keys that may write besides the owner, who must sign. It creates the topic if there is none.
+
+        The signer stays the owner, unless `owner` names another. With `if_version`, the policy must have that version, or 0 for none.
+        """
+        signer, anybody = as_signer(signer), flag("anybody", anybody)
+        policy = Policy(signer.public_key if owner is None else public_key("owner", owner), public_keys(writers), anybody)
         if not policy.is_valid():
-            raise ValueError("a topic has up to 100 writers, or else anybody")
-        call = self._cluster.call()
-        try:
-            changes, _ = self._page(call, Checker(Query(self.name, changes=True, last=1)), fresh=True)
-        except Exhausted as failed:
-            raise Refused(*failed.facts()) from None
-        return self._write(call, signer, f"if-version {changes.count}\n", policy.text(), None)
+            raise ValueError("a topic has an owner, and up to 100 writers or else anybody")
+        if if_version is None:
+            return self._change(signer, lambda _: policy, None, id)
+        condition = f"if-version {integer('if_version', if_version, 0)}\n"
+        return self._write(self._cluster.call(), signer, condition, policy.text(), _nonce(id))
 
-    def _write(self, call: Call, signer: Signer, condition: str, value: bytes, nonce: str | None) -> TopicReceipt:
-        cluster, nonce = self._cluster, secrets.token_hex(16) if nonce is None else nonce
-        if not isinstance(nonce, str) or not re.fullmatch(NONCE, nonce):
-            raise ValueError("the id of an entry has 1 to 64 of a-z A-Z 0-9 - _")
-        try:
-            message = f"abad-entry/v1\ncluster {cluster.cluster_id(call)}\ntopic {self.name}\nnonce {nonce}\n{condition}\n".encode() + value
-        except Exhausted as failed:
-            raise Refused(*failed.facts()) from None
-        signed = signer.sign(message)
+    def transfer(
+        self, owner: PublicKey, signer: Signer, *, if_version: int | None = None, id: str | uuid.UUID | None = None
+    ) -> TopicReceipt:
+        """Hands the topic to another key, and keeps its writers. The present owner must sign, and may then write only as one of those."""
+        key = public_key("owner", owner)
+        if not Policy(key).is_valid():
+            raise ValueError("nobody has the key of 32 zeros")
+
+        def transferred(policy: Policy | None) -> Policy:
+            if not policy:
+                raise Refused(f"there is no topic {self.name!r}", 404, "not_found")
+            return replace(policy, owner=key)
+
+        return self._change(as_signer(signer), transferred, None if if_version is None else integer("if_version", if_version, 0), id)
+
+    def _change(
+        self, signer: Signer, new: Callable[[Policy | None], Policy], if_version: int | None, id: str | uuid.UUID | None
+    ) -> TopicReceipt:
+        """Replaces the present policy. A call that is repeated with its id sends the same change, although the version has moved on."""
+        call, nonce = self._cluster.call(), _nonce(id)
+        query = Query(self.name, changes=True, last=1 if id is None else RECENT_CHANGES)
+        with _unsent():
+            pages = list(PageReader(self._cluster, query, fresh=True).pages(call))
+        version, present = pages[0].offset, None
+        for change in (change for page in pages for change in page.entries):
+            condition, text = f"if-version {version}\n", new(change.policy).text()
+            digest = sha(key_bytes(signer.public_key), self._message(call, nonce, condition, text))
+            if digest.hex() == change.digest and if_version in (None, version):
+                return self._write(call, signer, condition, text, nonce)
+            version, present = version + 1, change.policy
+        text = new(present).text()
+        if if_version not in (None, version):
+            raise Refused(f"the condition failed: the policy of the topic {self.name!r} has version {version}", 409, "condition_failed")
+        return self._write(call, signer, f"if-version {version}\n", text, nonce)
+
+    def _message(self, call: Call, nonce: str, condition: str, value: bytes) -> bytes:
+        with _unsent():
+            cluster = self._cluster.cluster_id(call)
+        return f"abad-entry/v1\ncluster {cluster}\ntopic {self.name}\nnonce {nonce}\n{condition}\n".encode() + value
+
+    def _write(self, call: Call, signer: Signer, condition: str, value: bytes, nonce: str) -> TopicReceipt:
+        cluster, message = self._cluster, self._message(call, nonce, condition, value)
+        signed = sign_within(call.left(), signer, message)
         entry, digest = to_base64(signed), sha(key_bytes(signer.public_key), message)
         counts = "changed" if condition.startswith("if-version") else "appended"
 
@@ -115,88 +213,99 @@ class Topic:
             if outcome:
                 failed.sent = failed.held = True
             raise cluster.of_write(failed, nonce, entry=True) from None
+        cluster.recency.wrote(receipt.block)
         if outcome != counts:
             why = "the condition failed" if outcome == "condition_failed" else "this key is not allowed to write that"
-            raise Refused(f"{why}: the topic {self.name!r} has {receipt.number} entries", 409, outcome)
+            stale = outcome == "condition_failed" and counts == "changed"
+            state = "another version of its policy" if stale else f"{receipt.number} entries"
+            raise Refused(f"{why}: the topic {self.name!r} has {state}. The refused text stays in the log", 409, outcome)
         return receipt
 
     def entries(
-        self, start: int = 1, *, since: datetime | None = None, writer: str | None = None, follow: bool = False, fresh: bool = False
+        self,
+        start: int = 1,
+        *,
+        to: int | None = None,
+        since: Time | None = None,
+        until: Time | None = None,
+        last: int | None = None,
+        offset: int | None = None,
+        writer: PublicKey | None = None,
+        changes: bool = False,
+        follow: bool = False,
+        fresh: bool = False,
     ) -> Iterator[Entry]:
-        """Iterates over the entries from a number or a time on, perhaps of one writer. With `follow` it waits for new ones."""
-        if _count("start", start, 1) > 1 and since:
-            raise ValueError("start and since cannot be combined")
-        key = None if writer is None else writer_key(writer)
-        query = Query(self.name, key, start=start if start > 1 else 0, since=since and since.astimezone(UTC))
-        return (entry for page in self._pages(query, fresh, follow) for entry in page.entries)
+        """Iterates over the entries, those of one `writer`, or the `changes` of the policy. With `follow` it waits for new ones.
+
+        It begins at the number `start`, at the time `since`, `last` items before the end, or after `offset` items. It ends with the
+        number `to`, or before the time `until`.
+        """
+        query = Query(
+            self.name,
+            None if writer is None else public_key("writer", writer),
+            flag("changes", changes),
+            offset=0 if offset is None else integer("offset", offset, 0),
+            start=0 if integer("start", start, 1) == 1 else int(start),
+            since=None if since is None else instant("since", since),
+            last=0 if last is None else integer("last", last, 1),
+        )
+        if sum(map(bool, (query.offset, query.start, query.since, query.last))) > 1:
+            raise ValueError("start, since, last and offset each say where to begin, and cannot be combined")
+        if query.changes and query.writer:
+            raise ValueError("changes and writer cannot be combined")
+        to, end = None if to is None else integer("to", to, int(start)), None if until is None else instant("until", until)
+        if end and query.since and end < query.since:
+            raise ValueError("until is before since")
+
+        def is_late(time: int) -> bool:
+            return end is not None and 1000 * time >= (end - EPOCH) // timedelta(microseconds=1)
+
+        def beyond(entry: Entry) -> bool:
+            return (to is not None and entry.number > to) or is_late(entry.time)
+
+        reader = PageReader(self._cluster, query, fresh=flag("fresh", fresh), follow=flag("follow", follow), to=to, beyond=beyond)
+
+        def iterate() -> Iterator[Entry]:
+            for page in _pages(reader):
+                for entry in page.entries:
+                    if beyond(entry):
+                        return
+                    yield entry
+                    if entry.number == to and not query.changes:
+                        return
+                if page.end and reader.checker.time and is_late(reader.checker.time):  # later entries are no older than the proof
+                    return
+
+        return iterate()
 
     def last(self, *, fresh: bool = False) -> Entry | None:
-        """Returns the last entry, whose number is the topic's count, or None if there is none."""
-        entries = next(self._pages(Query(self.name, last=1), fresh)).entries
+        """Returns the last entry, whose number is the topic's count, or None if there is none.
+
+        If the entry is `pruned`, reading its `value` raises `Refused` with the code "pruned".
+        """
+        entries = next(_pages(PageReader(self._cluster, Query(self.name, last=1), fresh=flag("fresh", fresh)))).entries
+        if entries and entries[-1].pruned:
+            return PrunedLast(**{field.name: getattr(entries[-1], field.name) for field in fields(Entry)})
         return entries[-1] if entries else None
 
-    def prove(self) -> list[dict[str, Any]]:
+    def policy(self, *, fresh: bool = False) -> TopicPolicy | None:
+        """Returns who may write, or None if the topic does not exist."""
+        page = next(_pages(PageReader(self._cluster, Query(self.name, changes=True, last=1), fresh=flag("fresh", fresh))))
+        policy = page.entries[-1].policy if page.entries else None
+        return TopicPolicy(policy.owner, policy.writers, policy.anybody, page.count) if policy else None
+
+    def prove(self, *, fresh: bool = False) -> list[dict[str, Any]]:
         """Returns the checked proof of the whole topic or its absence, for `verify_topic`."""
+        fresh = flag("fresh", fresh)
         with reading():
             key = self._cluster.proving_key(self._cluster.call())
-        pages = list(self._pages(Query(self.name), key=key))
-        pages += self._pages(Query(self.name, changes=True), key=key, least=pages[-1].height)
+        pages = list(_pages(PageReader(self._cluster, Query(self.name), fresh=fresh, key=key)))
+        pages += _pages(PageReader(self._cluster, Query(self.name, changes=True), key=key, least=pages[-1].height))
         documents = [page.document for page in pages]
         verify_topic(key, documents)
         return documents
 
-    def _pages(self, query: Query, fresh: bool = False, follow: bool = False, key: str | None = None, least: int = 0) -> Iterator[Page]:
-        checker, wait = Checker(query), follow and not fresh
-        while True:
-            with reading():
-                page, checker = self._page(Call(inf) if wait else self._cluster.call(), checker, fresh and not wait, wait, key, least)
-            yield page
-            if page.end and not follow:
-                return
-            wait = wait or page.end
 
-    def _page(
-        self, call: Call, checker: Checker, fresh: bool, wait: bool = False, key: str | None = None, least: int = 0
-    ) -> tuple[Page, Checker]:
-        cluster, q = self._cluster, checker.query
-        if not key and (cluster.key or cluster.several):  # else a node could show an entry of its own, or a claim that has lost
-            key = cluster.proving_key(call)
-        cluster_id = "" if key else cluster.cluster_id(call)
-        if fresh and cluster.several:  # the proof then shows that one node's page is up to date
-            least = cluster.fresh_height(call)
-        latest = (lambda _: {}) if fresh or wait else cluster.latest(call)
-        since = q.since and q.since.isoformat()
-        options = {"writer": q.writer, "offset": q.offset, "from": q.start, "since": since, "last": q.last, "height": least}
-        flags = {"changes": q.changes, "proof": key, "fresh": fresh and not cluster.several}
-        query = {name: value for name, value in options.items() if value} | {name: "true" for name, on in flags.items() if on}
-        pruned: dict[Node, tuple[int, Page, Checker]] = {}
-
-        def page_at(node: Node) -> tuple[Page, Checker]:
-            more = {"wait": f"{call.turn():.3f}s"} if wait else latest(node)
-            page = Page(cluster.ask(call, node, f"/v1/topics/{self.name}", {**query, **more}, MAX_PAGE).raw)
-            if page.height < least or cluster_id not in ("", page.cluster.hex()):
-                raise malformed(f"the page is of another cluster, or of a block before {least}")
-            if page.count < checker.count:
-                raise Failure("it has fewer entries than were read already", "unavailable", passing=True)
-            after = checker.check(key, page)
-            missing = [i for i, entry in enumerate(page.entries) if entry.pruned and not q.changes]
-            if missing and cluster.several:
-                pruned[node] = missing[0], page, after
-                call.deadline = min(call.deadline, time.monotonic() + 2 * TURN)  # this page is better than waiting for a node that is down
-                raise Failure("it has pruned the values of some entries", "pruned", 410)
-            if wait and not page.entries:  # no node can hold entries back for longer than one turn
-                quiet.append(node)
-            return page, after
-
-        quiet: list[Node] = []
-        try:
-            found = cluster.tour(call, page_at)
-        except Exhausted:
-            if not pruned:
-                raise
-            return max(pruned.values(), key=lambda item: item[0])[1:]
-        for node in quiet:
-            cluster.leave(node)
-            node.move_on()
-            time.sleep(MIN_PAUSE)
-        return found
+def _pages(reader: PageReader) -> Iterator[Page]:
+    with reading():
+        yield from reader.pages()

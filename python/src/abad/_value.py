@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from typing import NamedTuple
 
 from . import _cbor as cbor
+from ._arguments import parsed
 from ._bao import open_slice, size_of
 from ._block import Header, climb, read_header, root_of, sha
 from ._bls import trusted_key
@@ -130,8 +131,8 @@ class Proof:
 
 
 def verify_value(key: str, document: object) -> ProvedValue:
-    """Checks that a value is in the log. `document` is what `Client.prove` returns, or the parsed output of `abad proof`."""
-    trusted, m = trusted_key(key), Members(document)
+    """Checks that a value is in the log. `document` is what `Client.prove` returns, or the output of `abad proof`."""
+    trusted, m = trusted_key(key), Members(parsed(document))
     block, index, value_id, value = m.integer("block"), m.integer("index"), m.hex("id", ID), m.base64("value")
     named, index_proof, endorsed = m.string("key"), m.base64("index_proof"), m.base64("endorsement")
     proof = cbor.decode(Proof, m.base64("proof"), "encoding")
