@@ -44,7 +44,6 @@ package abad
 import (
 	"context"
 	"crypto/x509"
-	"fmt"
 	"io"
 	"log/slog"
 	"net"
@@ -162,22 +161,6 @@ func (n *Node) URL() string { return n.member.URL }
 // can change while the node runs. It logs the result. Tokens and certificates do not
 // need it, because they are read again whenever their files change.
 func (n *Node) Reload() { n.member.Reload() }
-
-// ReadCluster reads a cluster.toml, the file that lists a cluster's members and keys, and returns a configuration for
-// [client.New]. The client uses all nodes whose API addresses are in the file, and sends token, which may be empty. It
-// verifies their TLS certificates and the cluster's signatures against the keys in the file, so get the file from a
-// source that you trust.
-func ReadCluster(file, token string) (client.Config, error) {
-	r, err := home.ReadRoster(file)
-	if err != nil {
-		return client.Config{}, err
-	}
-	urls := r.URLs(token)
-	if len(urls) == 0 {
-		return client.Config{}, fmt.Errorf("%s lists no API addresses", file)
-	}
-	return client.Config{URL: urls[0], Others: urls[1:], Token: token, Members: r.Pins(urls...), Key: r.Group.PublicKey()}, nil
-}
 
 // FollowConfig describes a read-only follower.
 type FollowConfig struct {

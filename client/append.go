@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"context"
 	"crypto"
+	"crypto/ed25519"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -37,7 +38,7 @@ func (u *UnsettledEntries) Unwrap() error { return u.Err }
 // is appended at most once. The error has one of these meanings:
 //
 //	nil                                            the topic accepted the entry
-//	topic.ErrNotAllowed, topic.ErrConditionFailed  it never will; the receipt has its number of entries
+//	topic.ErrNotAllowed, topic.ErrConditionFailed  it never will, but its text stays in the log; the receipt has the topic's count
 //	*UnsettledEntries                              the outcome is unknown
 //	other errors                                   the entry was refused, and will not count
 //
@@ -56,13 +57,32 @@ func (c *Client) Append(ctx context.Context, signer crypto.Signer, e topic.Entry
 }
 
 // Sign is like [topic.Sign], but if the entry's Cluster is zero, it asks the nodes for their cluster id and uses that.
+// It stops waiting for the signer when ctx ends.
 func (c *Client) Sign(ctx context.Context, signer crypto.Signer, e topic.Entry) (_ *topic.Signed, err error) {
 	if e.Cluster.IsZero() {
 		if err := retrying(ctx, c, func() error { e.Cluster, err = c.clusterID(ctx); return err }); err != nil {
 			return nil, err
 		}
 	}
-	return topic.Sign(signer, e)
+	if _, inMemory := signer.(ed25519.PrivateKey); inMemory {
+		return topic.Sign(signer, e)
+	}
+	// A crypto.Signer takes no context, and an agent or a hardware key can wait forever.
+	type result struct {
+		signed *topic.Signed
+		err    error
+	}
+	done := make(chan result, 1)
+	go func() {
+		signed, err := topic.Sign(signer, e)
+		done <- result{signed, err}
+	}()
+	select {
+	case r := <-done:
+		return r.signed, r.err
+	case <-ctx.Done():
+		return nil, fmt.Errorf("the signer has not answered: %w", context.Cause(ctx))
+	}
 }
 
 // clusterID asks only once. With several nodes it takes the word of f+1, or one could have entries signed for another cluster.
@@ -162,6 +182,7 @@ func (c *Client) AppendSigned(ctx context.Context, entries ...*topic.Signed) (re
 	if err != nil && taken && len(entries) > 0 && !invalid {
 		return nil, &UnsettledEntries{entries, err}
 	}
+	c.history.wrote(receipts)
 	return receipts, err
 }
 

@@ -96,6 +96,7 @@ type Client struct {
 	notices  notices
 	now      func() time.Time // this machine's clock; tests change it
 	reports  reports
+	history  history
 	sealing  sealing
 	records  bool
 	blocks   bool

@@ -25,7 +25,7 @@
 // least one correct node.
 //
 // A client with one address and no key trusts that node. To trust no single node, list all nodes in [Config] and set
-// Config.Key to the cluster's public key. The function ReadCluster in package abad fills in both from a cluster.toml.
+// Config.Key to the cluster's public key. The function OpenClient in package abad takes both from a cluster.toml.
 //
 // # Submitting
 //
@@ -48,7 +48,8 @@
 //
 // A topic is a named sequence of signed entries within the log (see [abad/topic]). [Client.Append] signs an entry and
 // appends it, optionally as a compare-and-set. [Client.Entries] and [Client.FollowTopic] read a topic and verify each
-// signature. With Config.Key or several nodes, they also verify that no entry is missing or added.
+// signature. With Config.Key or several nodes, they also verify that no entry is missing or added. [Client.Last]
+// returns the current entry, and [Client.Topic] the policy, which [Client.SetWriters] and [Client.Transfer] change.
 //
 // # Sealed values
 //

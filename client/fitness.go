@@ -36,6 +36,8 @@ func patience(ctx context.Context, most time.Duration) time.Duration {
 type standing struct {
 	cluster  bft.Hash
 	era, tip uint64
+	ended    bft.Ended
+	provable uint64 // see [provable]
 	nodes    int
 	rules    bft.Rules
 	maxValue int
@@ -45,6 +47,7 @@ type standing struct {
 
 func standingOf(s Status) standing {
 	st := standing{cluster: s.Cluster, era: s.Era, tip: s.Height, nodes: s.Nodes, rules: s.Rules, maxValue: s.MaxValue, follower: s.Node < 0}
+	st.ended, st.provable = s.Ended, provable(s)
 	if !s.Ready {
 		st.unready = short(strings.Join(s.Unready, "; "))
 	}
@@ -200,23 +203,27 @@ func (c *Client) belongs(ctx context.Context, heard []report, node int) error {
 	}
 }
 
+// anyNode makes a census wait for no node in particular.
+const anyNode = -1
+
 // census returns the status of each node since a mark, as far as that is needed to judge one of them.
 func (c *Client) census(ctx context.Context, node int, since uint64) []report {
 	wait := patience(ctx, lookWait)
 	for {
 		changed := c.reports.changed.Next()
 		heard, open, left := c.gather(since, wait)
-		good, alike := 0, 0
+		good, alike := 0, map[bft.Hash]int{}
 		for _, r := range heard {
 			if r.err == nil {
-				if good++; r.cluster == heard[node].cluster {
-					alike++
-				}
+				good++
+				alike[r.cluster]++
 			}
 		}
+		backed := func(r report) bool { return r.err == nil && alike[r.cluster] >= quorumOf(c.nodes.urls).Wait() }
 		switch {
 		case open == 0,
-			heard[node].serial > since && (heard[node].err != nil || alike >= quorumOf(c.nodes.urls).Wait()),
+			node == anyNode && slices.ContainsFunc(heard, backed),
+			node != anyNode && heard[node].serial > since && (heard[node].err != nil || backed(heard[node])),
 			left <= 0 && (good > 0 || len(heard) == 1):
 			return heard
 		case left <= 0:

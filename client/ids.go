@@ -408,7 +408,7 @@ func (c *Client) weakQuorum(ctx context.Context) int {
 		changed := c.reports.changed.Next()
 		// Those that have not answered yet matter only if their claims could change the result.
 		if claims, open := c.reports.claims(); over || open <= f && claims[f-open] == claims[f] {
-			return 1 + max(c.nodes.liars(), claims[f])
+			return c.weakQuorumBy(claims)
 		}
 		select {
 		case <-changed:
@@ -418,6 +418,11 @@ func (c *Client) weakQuorum(ctx context.Context) int {
 			return len(c.each) + 1
 		}
 	}
+}
+
+// weakQuorumBy is [Client.weakQuorum] by the result of [reports.claims].
+func (c *Client) weakQuorumBy(claims []int) int {
+	return 1 + max(c.nodes.liars(), claims[quorumOf(c.nodes.urls).Faulty()])
 }
 
 // claims returns the f of each node, the highest first, and how many have not had their time to say it.

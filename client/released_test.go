@@ -38,7 +38,7 @@ var unserved = map[string][]string{
 var withoutTopics = []string{"fb49bce", "112e69c", "34f4a9c", "9eec08b"}
 
 // topicMethods say how to upgrade from those.
-var topicMethods = []string{"Append", "AppendSigned", "TopicPage", "TopicPages", "Entries", "FollowTopic", "Topic", "Topics", "RawTopicRecords"}
+var topicMethods = []string{"Append", "AppendSigned", "TopicPage", "TopicPages", "Entries", "FollowTopic", "Topic", "Topics", "RawTopicRecords", "Last", "SetWriters", "Transfer"}
 
 // Nodes and clients are updated one after the other. So if a node of a release does not know something in a request,
 // the client asks again without it.
@@ -46,7 +46,7 @@ func TestNodesOfReleases(t *testing.T) {
 	signer, entry := writerNumber(1), topic.Entry{Cluster: bft.Hash{1}, Topic: "info", Value: []byte("value")}
 	signed, _ := topic.Sign(signer, entry)
 	arguments := []any{
-		signer, entry, signed, api.TopicQuery{Topic: "info"}, api.TokenLists{Lists: [][]byte{}},
+		signer, entry, signed, signed.Writer, api.TopicQuery{Topic: "info"}, api.TokenLists{Lists: [][]byte{}},
 		t.Context(), []byte("value"), "info", client.NewID(), client.Position{Block: 1}, 1, uint64(1), time.Second, true, io.Discard,
 		new(coin.PublicKey), batch.Value{}, []string{strings.Repeat("0", 80)}, [][]byte{[]byte("a"), []byte("b")},
 		[]batch.Value{{ID: client.NewID(), Payload: []byte("a")}, {ID: client.NewID(), Payload: []byte("b")}},

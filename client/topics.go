@@ -7,15 +7,11 @@ import (
 	"iter"
 	"net/http"
 	"net/url"
-	"slices"
-	"strconv"
 	"strings"
 	"time"
 
 	"abad/api"
-	"abad/bft"
 	"abad/coin"
-	"abad/proof"
 	"abad/topic"
 )
 
@@ -25,24 +21,32 @@ var topicBounds = bounds{24 << 20, 1 << 16}
 // topicWait is how long one node is asked for new entries. Then the next one is, so none can withhold them for longer.
 const topicWait = 5 * time.Second
 
-// ErrNoTopic means that the topic does not exist: no entry has created it.
-var ErrNoTopic = errors.New("there is no such topic")
+var (
+	// ErrNoTopic means that the topic does not exist: no entry has created it.
+	ErrNoTopic = errors.New("there is no such topic")
+	// ErrNoEntries means that the topic does not exist, or has only a policy.
+	ErrNoEntries = errors.New("the topic has no entries")
+	// ErrValueGone means that an entry exists, but none of the client's nodes has its value.
+	ErrValueGone = errors.New("the value was pruned")
+)
 
 // TopicPage returns the first page of entries that match a query. Most programs use [Client.Entries], which reads all
 // pages.
 //
 // The client verifies the writer's signature on each entry that is not pruned. With [Config].Key or several nodes, it
 // also verifies the page's Proof, which shows that the page has exactly the entries of its range, in order, as of block
-// Height. With [Config].Fresh, that block is no older than the call.
+// Height. With several nodes, that block is in the present log, and no older than what f+1 nodes have reported, or than
+// this client's earlier pages and receipts. With [Config].Fresh, it is no older than the call.
 //
-// The client skips a node whose page fails the checks of [proof.TopicChecker], or that has pruned entries which another
-// node still has.
+// The client skips a node whose page fails the checks of [abad/proof.TopicChecker], or that has pruned entries which another
+// node still has. An entry whose value no node has is marked Pruned: its Value is missing, not empty.
 func (c *Client) TopicPage(ctx context.Context, q api.TopicQuery) (api.TopicPage, error) {
-	return c.nextPage(ctx, &proof.TopicChecker{Query: q}, 0)
+	page, _, err := c.newTopicReader(q).fetch(ctx, 0)
+	return page, err
 }
 
 // TopicPages iterates over all pages of entries that match a query, and stops after an error. Use it instead of
-// [Client.Entries] to keep the proofs, for example for [proof.CheckTopic].
+// [Client.Entries] to keep the proofs, for example for [abad/proof.CheckTopic].
 func (c *Client) TopicPages(ctx context.Context, q api.TopicQuery) iter.Seq2[api.TopicPage, error] {
 	return c.topicPages(ctx, q, 0)
 }
@@ -54,7 +58,7 @@ func (c *Client) Entries(ctx context.Context, q api.TopicQuery) iter.Seq2[api.To
 }
 
 // FollowTopic is like [Client.Entries], but then waits for new entries. It reconnects until ctx ends, and never skips
-// or repeats an entry.
+// or repeats an entry. It ends with [ErrOtherLog] if a forced restart drops entries that it may have read.
 func (c *Client) FollowTopic(ctx context.Context, q api.TopicQuery) iter.Seq2[api.TopicEntry, error] {
 	return entriesOf(c.topicPages(ctx, q, topicWait))
 }
@@ -73,101 +77,6 @@ func entriesOf(pages iter.Seq2[api.TopicPage, error]) iter.Seq2[api.TopicEntry, 
 			}
 		}
 	}
-}
-
-// topicPages does not end with the list if it waits.
-func (c *Client) topicPages(ctx context.Context, q api.TopicQuery, wait time.Duration) iter.Seq2[api.TopicPage, error] {
-	return func(yield func(api.TopicPage, error) bool) {
-		checker := &proof.TopicChecker{Query: q}
-		for {
-			var page api.TopicPage
-			began := time.Now()
-			next := func() (err error) { page, err = c.nextPage(ctx, checker, wait); return err }
-			var err error
-			if wait == 0 {
-				err = next()
-			} else {
-				err = retrying(ctx, c, next)
-			}
-			if !yield(page, err) || err != nil || wait == 0 && page.End() {
-				return
-			}
-			if len(page.Entries) == 0 {
-				c.nodes.leave(int(c.nodes.at.Load()))
-				_ = sleepJittered(ctx, minPause-min(minPause, time.Since(began))+1) // the next request has the error
-			}
-		}
-	}
-}
-
-// nextPage gets the page that a checker expects, and advances it.
-func (c *Client) nextPage(ctx context.Context, checker *proof.TopicChecker, wait time.Duration) (_ api.TopicPage, err error) {
-	if err := checker.Query.Check(); err != nil {
-		return api.TopicPage{}, err
-	}
-	// The key and the id can take statuses, which the tour need not ask for again.
-	j := job{begun: new(c.reports.mark())}
-	var cluster bft.Hash // a proof has its own
-	if checker.Key, err = c.keyOfPages(ctx); err == nil && checker.Key == nil {
-		cluster, err = c.clusterID(ctx)
-	}
-	if err != nil {
-		return api.TopicPage{}, err
-	}
-	asked, least := checker.Query.Parameters(), uint64(0)
-	switch {
-	case wait > 0:
-		asked.Set("wait", wait.String())
-		j.need, j.retried = news, true
-	case c.fresh && len(c.each) == 1:
-		asked.Set("fresh", "true")
-		j.need = lasting // the node confirms that it is up to date
-	case c.fresh: // the proof shows that one node's page is up to date
-		if least, err = c.Fresh(ctx); err != nil {
-			return api.TopicPage{}, err
-		}
-		asked.Set("height", strconv.FormatUint(least, 10))
-		j.need = lasting
-	}
-	if checker.Key != nil {
-		asked.Set("proof", "true")
-	}
-	var best *api.TopicPage
-	var after proof.TopicChecker
-	_, err = read(ctx, c, j, func(ctx context.Context, node *Client) (page api.TopicPage, err error) {
-		if wait > 0 {
-			ctx = withIdling(ctx, wait+turnWait)
-		}
-		if err = node.get(ctx, "/v1/topics/"+checker.Query.Topic+"?"+asked.Encode(), topicBounds, &page); err != nil {
-			return page, noTopics(err)
-		}
-		if checker.Key == nil && page.Cluster != cluster || page.Height < least {
-			return page, node.protocol("the page is of another cluster, or of a block before %d", least)
-		}
-		if page.Count < checker.Count {
-			return page, &Error{Status: http.StatusServiceUnavailable, Code: api.CodeUnavailable, Message: "this node has fewer entries than were read already"}
-		}
-		check := *checker
-		if err := check.Check(page); err != nil {
-			return page, err
-		}
-		if checker.Key == nil { // or it would look proved
-			page.Key, page.Proof = "", nil
-		}
-		pruned := firstPruned(page)
-		if pruned < 0 || best == nil || pruned > firstPruned(*best) {
-			best, after = &page, check
-		}
-		if pruned >= 0 && len(c.each) > 1 {
-			err = errPrunedEntries
-		}
-		return page, err
-	})
-	if best == nil || err != nil && firstPruned(*best) < 0 {
-		return api.TopicPage{}, err
-	}
-	*checker = after
-	return *best, nil
 }
 
 // confirmedKey is the cluster's key, as f+1 nodes have reported it.
@@ -218,23 +127,29 @@ func (c *Client) confirmKey(ctx context.Context) (*coin.PublicKey, error) {
 	return parseKey(digits)
 }
 
-var errPrunedEntries = &Error{Status: http.StatusGone, Code: api.CodePruned, Message: "this node has pruned the values of some entries"}
-
-func firstPruned(page api.TopicPage) int {
-	return slices.IndexFunc(page.Entries, func(e api.TopicEntry) bool { return e.Pruned && !page.Changes })
+// Last returns the last entry of a topic, with the guarantees of [Client.TopicPage]. Its Number is the topic's count. The error is
+// [ErrNoEntries] if there is none. If the nodes have pruned its value, Last returns the entry together with [ErrValueGone].
+func (c *Client) Last(ctx context.Context, name string) (api.TopicEntry, error) {
+	page, err := c.TopicPage(ctx, api.TopicQuery{Topic: name, Last: 1})
+	switch {
+	case err != nil:
+		return api.TopicEntry{}, err
+	case len(page.Entries) == 0:
+		return api.TopicEntry{}, fmt.Errorf("%w: %q, up to block %d", ErrNoEntries, name, page.Height)
+	case page.Entries[0].Pruned:
+		return page.Entries[0], fmt.Errorf("%w: entry %d of %q", ErrValueGone, page.Count, name)
+	}
+	return page.Entries[0], nil
 }
 
 // Topic returns the state of a topic, with the guarantees of [Client.TopicPage]. The error can be [ErrNoTopic].
 func (c *Client) Topic(ctx context.Context, name string) (api.Topic, error) {
-	changes, err := c.TopicPage(ctx, api.TopicQuery{Topic: name, Changes: true, Last: 1})
+	policy, version, err := c.policy(ctx, name, c.fresh)
 	if err != nil {
 		return api.Topic{}, err
 	}
-	if changes.Count == 0 {
-		return api.Topic{}, fmt.Errorf("%w: %q, up to block %d", ErrNoTopic, name, changes.Height)
-	}
 	entries, err := c.TopicPage(ctx, api.TopicQuery{Topic: name, From: 1 << 53})
-	return api.Topic{Name: name, Count: entries.Count, Version: changes.Count, Policy: *changes.Entries[0].Policy}, err
+	return api.Topic{Name: name, Count: entries.Count, Version: version, Policy: policy}, err
 }
 
 // Topics iterates over the topics whose names begin with prefix, sorted by name, and stops after an error. The list is
@@ -243,8 +158,15 @@ func (c *Client) Topics(ctx context.Context, prefix string) iter.Seq2[api.Topic,
 	return func(yield func(api.Topic, error) bool) {
 		for after, more := "", true; more; {
 			path := c.freshly("/v1/topics?" + url.Values{"prefix": {prefix}, "after": {after}}.Encode())
-			list, err := read(ctx, c, job{}, func(ctx context.Context, node *Client) (list api.TopicList, err error) {
+			j, f := job{begun: new(c.reports.mark())}, floor{}
+			if len(c.each) > 1 {
+				f = c.floorOf(ctx, c.survey(ctx, *j.begun))
+			}
+			list, err := read(ctx, c, j, func(ctx context.Context, node *Client) (list api.TopicList, err error) {
 				err, last := noTopics(node.get(ctx, path, topicBounds, &list)), after
+				if err == nil && list.Height < f.height {
+					return list, tooOld(list.Height, f.height)
+				}
 				for _, t := range list.Topics {
 					if t.Name <= last || !strings.HasPrefix(t.Name, prefix) || topic.CheckName(t.Name) != nil {
 						return list, node.protocol("the topic %.300q does not belong into the list", t.Name)

@@ -44,6 +44,15 @@ var cases = map[string]func(*testing.T, *cluster, *driver){
 	"registry in docs": registry,
 }
 
+// readerCases run for the Go client too.
+var readerCases = map[string]func(*testing.T, *cluster, *driver){
+	"replaying node":   replayingNode,
+	"client history":   clientHistory,
+	"boasting node":    boastingNode,
+	"owners and names": ownersAndNames,
+	"busy proxy":       busyProxy,
+}
+
 // events change the cluster or start one, for all libraries at once and in this order.
 var events = []struct {
 	name string
@@ -54,12 +63,17 @@ func TestLibraries(t *testing.T) {
 	tier.Slow(t)
 	need(t, "ssh-keygen")
 	var drivers []*driver
+	chosen := os.Getenv("ABAD_LIBRARY")
 	for _, name := range slices.Sorted(maps.Keys(installers)) {
-		if chosen := os.Getenv("ABAD_LIBRARY"); chosen == "" || chosen == name {
+		if chosen == "" || chosen == name {
 			drivers = append(drivers, startDriver(t, name, installers[name](t)))
 		}
 	}
-	if len(drivers) == 0 {
+	readers := slices.Clone(drivers)
+	if chosen == "" || chosen == "go" {
+		readers = append(readers, startGoDriver(t))
+	}
+	if len(readers) == 0 {
 		t.Fatal("ABAD_LIBRARY names no library")
 	}
 	withProgram(t, func(program string) {
@@ -67,22 +81,31 @@ func TestLibraries(t *testing.T) {
 		// Many cases wait for a timeout, so more run at once than -parallel allows.
 		var running sync.WaitGroup
 		turns := make(chan struct{}, 4)
-		for _, name := range slices.Sorted(maps.Keys(cases)) {
-			turns <- struct{}{}
-			running.Go(func() {
-				defer func() { <-turns }()
-				t.Run(name, func(t *testing.T) { each(t, drivers, func(t *testing.T, d *driver) { cases[name](t, c, d) }) })
-			})
+		start := func(cases map[string]func(*testing.T, *cluster, *driver), drivers []*driver) {
+			for _, name := range slices.Sorted(maps.Keys(cases)) {
+				turns <- struct{}{}
+				running.Go(func() {
+					defer func() { <-turns }()
+					t.Run(name, func(t *testing.T) { each(t, drivers, func(t *testing.T, d *driver) { cases[name](t, c, d) }) })
+				})
+			}
 		}
+		start(cases, drivers)
+		start(readerCases, readers)
 		running.Wait()
 		for _, d := range drivers {
 			if d.platform != nil {
 				t.Run("platform of "+d.name, func(t *testing.T) { d.platform(t, c) })
 			}
 		}
+		// These readers have to last through a restart of a node, pruning and a new key.
+		following := startReaders(t, c, readers, "survivors")
 		for _, event := range events {
-			t.Run(event.name, func(t *testing.T) { event.run(t, c, drivers) })
+			if len(drivers) > 0 {
+				t.Run(event.name, func(t *testing.T) { event.run(t, c, drivers) })
+			}
 		}
+		t.Run("forced restart", func(t *testing.T) { forcedRestart(t, c, readers, following) })
 	})
 }
 

@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"encoding/json"
 	"fmt"
+	"io"
 	"maps"
 	"os/exec"
 	"slices"
@@ -36,7 +37,9 @@ type object = map[string]any
 // result has the members of all results and items.
 type result struct {
 	Block, Index, Number, Count, Height uint64
-	ID, Cluster, Writer                 string
+	ID, Cluster, Writer, Name, Owner    string
+	Version                             uint64
+	Writers                             []string
 	Value                               []byte
 	Pruned, Complete                    bool
 }
@@ -73,8 +76,12 @@ func startDriver(t *testing.T, name string, l library) *driver {
 	out, err := l.driver.StdoutPipe()
 	must(t, err)
 	l.driver.Stderr = t.Output()
-	d := &driver{library: l, name: name, requests: json.NewEncoder(in), ended: make(chan struct{})}
 	t.Cleanup(proctest.Start(t, l.driver).Kill)
+	return newDriver(name, l, in, out)
+}
+
+func newDriver(name string, l library, in io.Writer, out io.Reader) *driver {
+	d := &driver{library: l, name: name, requests: json.NewEncoder(in), ended: make(chan struct{})}
 	go func() {
 		defer close(d.ended)
 		for replies := json.NewDecoder(bufio.NewReader(out)); ; {
@@ -101,6 +108,12 @@ type outcome struct {
 
 // start sends a request. wait returns its outcome, and any goroutine may call it.
 func (d *driver) start(client object, op string, args object) (wait func() outcome) {
+	_, wait = d.watch(client, op, args)
+	return wait
+}
+
+// watch is [driver.start] that also tells how many replies have come before wait is called.
+func (d *driver) watch(client object, op string, args object) (replied func() int, wait func() outcome) {
 	room, _ := args["take"].(int)
 	replies := make(chan reply, room+1)
 	d.mu.Lock()
@@ -111,7 +124,7 @@ func (d *driver) start(client object, op string, args object) (wait func() outco
 		request["client"] = client
 	}
 	d.send(request)
-	return func() outcome {
+	return func() int { return len(replies) }, func() outcome {
 		o := outcome{request: fmt.Sprintf("%s %.200s", op, fmt.Sprintf("%q", args))}
 		for late := time.After(patience); ; {
 			select {
