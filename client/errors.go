@@ -194,6 +194,11 @@ func outlasts(err error) bool {
 // untrusted reports whether the client has refused a node's TLS certificate.
 func untrusted(err error) bool { return errors.As(err, new(*tls.CertificateVerificationError)) }
 
+// oldTLS reports whether the server lacks TLS 1.3. Package tls has no type for either way of learning that.
+func oldTLS(err error) bool {
+	return err != nil && (strings.Contains(err.Error(), "tls: protocol version not supported") || strings.Contains(err.Error(), "tls: server selected unsupported protocol version"))
+}
+
 // olderNode reports whether a node has refused a request because it came from a later release.
 func olderNode(err error) bool {
 	return codeOf(err) == api.CodeUnknownParameter || codeOf(err) == api.CodeUnknownPath
@@ -227,13 +232,33 @@ func (c *Client) refusal(req *http.Request, resp *http.Response, body []byte) *E
 		out.kind, out.Message, out.Hint = foreign, "the node serves https at this address", "write https:// before its address"
 	} else {
 		out.kind, out.Message, out.Hint = foreign, http.StatusText(resp.StatusCode), "is another service at this address?"
+		if hint, typical := proxyHints[resp.StatusCode]; typical {
+			out.Message, out.Hint = fmt.Sprintf("a proxy at %s answers in place of the node: %s", c.nodes.own(), out.Message), hint
+		}
 		if proxy, err := http.ProxyFromEnvironment(req); err == nil && proxy != nil {
-			out.Message, out.Hint = fmt.Sprintf("the proxy %s or its upstream reports: %s", proxy.Scheme+"://"+proxy.Host, out.Message), aroundProxy(req)
+			out.Message, out.Hint = fmt.Sprintf("the proxy %s or its upstream reports: %s", proxy.Scheme+"://"+proxy.Host, http.StatusText(resp.StatusCode)), aroundProxy(req)
 		}
 	}
 	out.RetryAfter = retryAfter(resp.Header)
 	return out
 }
+
+// proxyHints has the statuses with which proxies refuse. A node's own refusals are JSON.
+var proxyHints = map[int]string{
+	http.StatusUnauthorized:                "the proxy demands credentials of its own: let it pass requests and their Authorization header to the node",
+	http.StatusForbidden:                   "check the proxy's access rules",
+	http.StatusProxyAuthRequired:           "the proxy demands credentials of its own",
+	http.StatusRequestTimeout:              "check the proxy's timeouts",
+	http.StatusRequestEntityTooLarge:       "raise the proxy's limit for request bodies (client_max_body_size in nginx)",
+	http.StatusRequestHeaderFieldsTooLarge: "raise the proxy's limit for request headers",
+	http.StatusTooManyRequests:             "retry later, or raise the proxy's rate limit",
+	http.StatusBadGateway:                  "is the node behind the proxy running?",
+	http.StatusServiceUnavailable:          "retry later: the proxy may limit requests, or the node behind it may be down",
+	http.StatusGatewayTimeout:              "is the node behind the proxy running, and is the proxy's timeout long enough?",
+}
+
+// busyProxy reports whether a proxy has refused a request that it may pass on later.
+func busyProxy(e *Error) bool { return e.kind == foreign && e.Passing() }
 
 func retryAfter(h http.Header) time.Duration {
 	seconds, err := strconv.ParseUint(h.Get("Retry-After"), 10, 32)
@@ -288,6 +313,8 @@ func (c *Client) unreachable(err error) error {
 	whole := fmt.Errorf("%s: %w: %w", c.nodes.own(), ErrUnreachable, c.discreet(err))
 	if refused, ok := errors.AsType[*tls.CertificateVerificationError](err); ok { // the node has answered
 		return hidden{whole, fmt.Sprintf("%s: this client does not trust its TLS certificate: %v", c.nodes.own(), c.discreet(refused.Err))}
+	} else if oldTLS(err) {
+		return noTLS13{hidden{whole, c.nodes.own() + ": the proxy or server at this address does not support TLS 1.3, which clients of abad require"}}
 	}
 	return whole
 }
@@ -295,6 +322,9 @@ func (c *Client) unreachable(err error) error {
 func (c *Client) protocol(format string, args ...any) error {
 	return fmt.Errorf("%s: %w: %w", c.nodes.own(), ErrProtocol, c.discreet(fmt.Errorf(format, args...)))
 }
+
+// noTLS13 is the error of a handshake that found no common version. Nodes have TLS 1.3, so the server is a proxy.
+type noTLS13 struct{ hidden }
 
 // hidden is an error with another text, such as one that has lost a secret.
 type hidden struct {
@@ -316,7 +346,7 @@ func (c *Client) discreet(err error) error {
 
 // neverSent reports whether the server cannot have received any part of the request.
 func neverSent(err error) bool {
-	return notListening(err) || untrusted(err) || errors.As(err, new(unsent))
+	return notListening(err) || untrusted(err) || errors.As(err, new(noTLS13)) || errors.As(err, new(unsent))
 }
 
 // notListening reports whether the client could not connect.
@@ -362,6 +392,8 @@ func localHint(err error) string {
 	switch {
 	case untrusted(err):
 		return "the node may be healthy: trust the CA that has issued its certificate, and use a host name that the certificate has"
+	case errors.As(err, new(noTLS13)):
+		return "enable TLS 1.3 at the proxy (ssl_protocols TLSv1.3 in nginx)"
 	case errors.As(err, &proxy):
 		return proxy.hint
 	case errors.As(err, new(unread)):

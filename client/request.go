@@ -33,9 +33,31 @@ var (
 // readTimeout limits the time for which a request that reads makes no progress.
 const readTimeout = time.Minute
 
+// proxyPatience is how long a read waits for a proxy that refuses for now, if the client has no other address. A rate limit or the
+// restart of a node behind it usually ends sooner.
+const proxyPatience = 4 * time.Second
+
 // roundTrip sends a request. The answer has this type; "" for any. The error is that of ctx, an
-// [*Error], [ErrUnreachable] or [ErrProtocol].
+// [*Error], [ErrUnreachable] or [ErrProtocol]. It repeats a read that a busy proxy refuses. Writes have their own retries.
 func (c *Client) roundTrip(ctx context.Context, via *http.Client, req *http.Request, kind string) (*http.Response, error) {
+	left := patience(req.Context(), proxyPatience)
+	if len(c.whole().each) > 1 || c.at != nil {
+		left = minPause // the next address is a better hope
+	}
+	for pause := minPause; ; pause *= 2 {
+		resp, err := c.attempt(ctx, via, req, kind)
+		refused, is := errors.AsType[*Error](err)
+		if !is || !busyProxy(refused) || req.Method != http.MethodGet {
+			return resp, err
+		}
+		pause = max(pause, refused.RetryAfter)
+		if left -= pause; left < 0 || sleepJittered(req.Context(), pause) != nil {
+			return nil, err
+		}
+	}
+}
+
+func (c *Client) attempt(ctx context.Context, via *http.Client, req *http.Request, kind string) (*http.Response, error) {
 	var stopped error
 	req, dog := c.withWatchdog(req)
 	resp, err := via.Do(c.guard(req, &stopped))

@@ -199,6 +199,9 @@ func apiError(url string, err error) error {
 
 // tokenHint says how to get a token that a node accepts.
 func tokenHint(refused *client.Error) string {
+	if refused.Code == "" && strings.Contains(refused.Hint, "proxy") { // no token would help
+		return refused.Hint
+	}
 	if strings.Contains(refused.Hint, "abad token issue") || strings.Contains(refused.Hint, home.ClusterFile) { // about a member token
 		return refused.Hint
 	}

@@ -1,0 +1,94 @@
+package client_test
+
+import (
+	"context"
+	"crypto"
+	"crypto/tls"
+	"crypto/x509"
+	"errors"
+	"io"
+	"log"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"abad/bft"
+	"abad/client"
+	"abad/internal/server/apitest"
+	"abad/topic"
+)
+
+func TestReadsWaitForABusyProxy(t *testing.T) {
+	for name, test := range map[string]struct {
+		status, refusals int
+		retryAfter       string
+		requests         int64
+		says             string
+	}{
+		"busy twice":          {status: 503, refusals: 2, requests: 3},
+		"busy for a second":   {status: 429, refusals: 1, retryAfter: "1", requests: 2},
+		"busy for an hour":    {status: 429, refusals: 1, retryAfter: "3600", requests: 1, says: "rate limit"},
+		"its node is down":    {status: 502, refusals: 100, requests: 7, says: "node behind the proxy"},
+		"demands credentials": {status: 401, refusals: 100, requests: 1, says: "credentials of its own"},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			var requests atomic.Int64
+			node := nodeWith(apitest.New())
+			c := connect(t, client.Config{URL: "localhost:0"})
+			c.SetTransport(wires{http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+				if requests.Add(1) > int64(test.refusals) {
+					node.ServeHTTP(w, r)
+					return
+				}
+				w.Header().Set("Retry-After", test.retryAfter)
+				saying(test.status, "<html>")(w, r)
+			})})
+			_, err := c.Status(t.Context())
+			if requests.Load() != test.requests || (err == nil) != (test.says == "") ||
+				err != nil && (!strings.Contains(err.Error(), "a proxy at") || !strings.Contains(client.Hint(err), test.says)) {
+				t.Errorf("%s: %d requests: %v (%s)", name, requests.Load(), err, client.Hint(err))
+			}
+		})
+	}
+}
+
+func TestAProxyWithoutTLS13IsNamed(t *testing.T) {
+	proxy := httptest.NewUnstartedServer(http.NotFoundHandler())
+	proxy.TLS, proxy.Config.ErrorLog = &tls.Config{MaxVersion: tls.VersionTLS12}, log.New(io.Discard, "", 0)
+	proxy.StartTLS()
+	defer proxy.Close()
+	roots := x509.NewCertPool()
+	roots.AddCert(proxy.Certificate())
+	_, err := connect(t, client.Config{URL: proxy.URL, RootCAs: roots, Attempts: 1}).SubmitID(t.Context(), client.NewID(), []byte("x"))
+	if err == nil || errors.As(err, new(*client.Unsettled)) || !strings.Contains(err.Error(), "TLS 1.3") || !strings.Contains(client.Hint(err), "ssl_protocols") {
+		t.Errorf("%v (%s)", err, client.Hint(err))
+	}
+}
+
+// stuckSigner answers when its channel is closed.
+type stuckSigner struct {
+	crypto.Signer
+	release chan struct{}
+}
+
+func (s stuckSigner) Sign(random io.Reader, data []byte, options crypto.SignerOpts) ([]byte, error) {
+	<-s.release
+	return s.Signer.Sign(random, data, options)
+}
+
+func TestATimeoutCoversSigning(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		signer := stuckSigner{writerNumber(1), make(chan struct{})}
+		defer close(signer.release)
+		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
+		defer cancel()
+		_, err := connect(t, client.Config{URL: "localhost:0"}).Append(ctx, signer, topic.Entry{Cluster: bft.Hash{1}, Topic: "a", Value: []byte("x")})
+		if !errors.Is(err, context.DeadlineExceeded) || !strings.Contains(err.Error(), "signer") {
+			t.Error(err)
+		}
+	})
+}
