@@ -4,6 +4,7 @@
 //
 //   - [CheckValue] verifies that a value is in the log.
 //   - [CheckTopic] verifies that a topic has exactly the given entries: none is missing, added or out of order.
+//     [CheckRange] does so for a part of it, such as one month.
 //   - [CheckDecision] verifies the outcome of a binary agreement.
 //   - [CheckAttestation] verifies that f+1 nodes signed a statement, where f is the number of faulty nodes that the
 //     cluster tolerates.

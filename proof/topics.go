@@ -2,8 +2,6 @@ package proof
 
 import (
 	"bytes"
-	"errors"
-	"iter"
 	"slices"
 
 	"abad/api"
@@ -14,8 +12,8 @@ import (
 	"abad/topic"
 )
 
-// TopicChecker verifies the pages that answer a query, one at a time and in order. Use it for part of a topic, or for
-// one writer's entries. For a whole topic, use [CheckTopic].
+// TopicChecker verifies the pages that answer a query, one at a time and in order. Use it to read a topic, or one
+// writer's entries. For a saved proof, use [CheckRange].
 //
 // Without a Key, it verifies only that each entry is signed by its writer for this topic, and that the numbers are
 // consistent. A node can then still hide, repeat or reorder entries, add entries by writers who were not allowed, and
@@ -168,63 +166,4 @@ func (c *TopicChecker) checkProof(page api.TopicPage, p *TopicProof) (r provedRa
 		return r, StepRange.failf("the page leaves out entry %d", before.Count)
 	}
 	return r, p.Head.verify(c.Key, page.Key)
-}
-
-// ProvedTopic is what [CheckTopic] has verified.
-type ProvedTopic struct {
-	Name     string
-	Header   ledger.BlockHeader // the block as of which the proof holds; its Epoch is the height
-	Count    uint64             // the number of entries in the topic
-	Complete bool               // the proof covers all entries and policy changes; if false, only one entry
-	Policy   *topic.Policy      // set if Complete, unless the topic does not exist
-}
-
-// CheckTopic verifies the proof of a topic, as abad proof --topic prints it. The proof of a complete topic consists of
-// all pages of its entries, followed by all pages of its policy changes. The proof of a single entry is one page with
-// that entry. The result's Complete field says which it was.
-//
-// CheckTopic calls checked with each page that it has verified. The entries on that page are in the topic, but only a
-// nil error and Complete show that there are no others. The error comes from pages or checked, or wraps [ErrInvalid].
-func CheckTopic(key *coin.PublicKey, pages iter.Seq2[api.TopicPage, error], checked func(api.TopicPage) error) (t ProvedTopic, err error) {
-	if key == nil {
-		return t, errors.New("a proof cannot be checked without the cluster's key")
-	}
-	var entries, changes *TopicChecker
-	var last api.TopicPage
-	count, fromStart := 0, false
-	for page, err := range pages {
-		if err != nil {
-			return t, err
-		}
-		if count++; count == 1 {
-			t.Name, fromStart = page.Topic, page.Offset == 0
-			entries = &TopicChecker{Key: key, Query: api.TopicQuery{Topic: t.Name, Offset: page.Offset}}
-		} else if changes == nil && page.Changes && last.End() {
-			changes = &TopicChecker{Key: key, Query: api.TopicQuery{Topic: t.Name, Changes: true}}
-		}
-		if changes == nil {
-			err = entries.Check(page)
-			t.Header, t.Count = entries.Header, page.Count
-		} else {
-			err = changes.Check(page)
-		}
-		if err == nil {
-			err = checked(page)
-		}
-		if last = page; err != nil {
-			return t, err
-		}
-		for _, e := range page.Entries {
-			if page.Changes && e.Block <= t.Header.Epoch {
-				t.Policy = e.Policy
-			}
-		}
-	}
-	// A forced restart begins an era, and the changes after it may not be those of the blocks that it has dropped.
-	t.Complete = fromStart && changes != nil && last.End() && last.Height >= t.Header.Epoch &&
-		(t.Header.Epoch == 0 || changes.Header.Era == t.Header.Era)
-	if !t.Complete && (count != 1 || len(last.Entries) != 1) {
-		return t, StepComplete.failf("it has neither a whole topic with its changes, nor a single entry")
-	}
-	return t, nil
 }

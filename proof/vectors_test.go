@@ -33,6 +33,13 @@ type verdict struct {
 	Complete bool          `json:"complete,omitempty"`
 	Count    uint64        `json:"count,omitempty"`
 	Policy   *topic.Policy `json:"policy,omitempty"`
+
+	Era           uint64        `json:"era,omitempty"`
+	Range         Range         `json:"range,omitzero"`
+	Numbers       []uint64      `json:"numbers,omitempty"`
+	Missing       uint64        `json:"missing,omitempty"`
+	Changes       int           `json:"changes,omitempty"`
+	InitialPolicy *topic.Policy `json:"initial_policy,omitempty"`
 }
 
 func (v verdict) String() string { return string(must(json.Marshal(v))) }
@@ -90,6 +97,8 @@ func (v vector) judge() (got verdict) {
 		err = checkAs(key, v.Document, func(key *coin.PublicKey, e api.Eras) error { _, err := CheckKey(key, e); return err })
 	case "topic":
 		got, err = judgeTopic(key, v.Document)
+	case "range":
+		got, err = judgeRange(key, v.Document)
 	case "pages":
 		got, err = judgePages(key, v.Document)
 	default:

@@ -2,7 +2,9 @@ export { ProofError } from "./error.js";
 export { verifyEras } from "./keys.js";
 export { verifyAttestation, verifyBeacon, verifyDecision } from "./signed.js";
 export { fingerprint } from "./entry.js";
-export { TopicChecker, verifyTopic } from "./topic.js";
+export { TopicChecker } from "./topic.js";
+export { assemble as assembleTopic } from "./assemble.js";
+export { verifyTopic } from "./coverage.js";
 export { verifyText, verifyValue } from "./value.js";
 
 export { certifies, lockOf, openEnvelope, openValue, sealTo, sealValue, Shut } from "./seal.js";

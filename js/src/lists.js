@@ -31,6 +31,16 @@ export function numberAndTime(record) {
 }
 
 /**
+ * @param {Uint8Array} record of a signed list of changes
+ * @returns {import("./entry.js").Policy}
+ */
+export function policyOf(record) {
+  const lines = new TextDecoder().decode(record.subarray(nameAt + record[nameAt - 1])).split("\n").slice(0, -1);
+  const [owner, ...writers] = lines.map((line) => line.slice(line.indexOf(" ") + 1)), anybody = writers[0] === "anybody";
+  return { owner, writers: anybody ? [] : writers, anybody };
+}
+
+/**
  * @param {Uint8Array} root of the map
  * @param {Uint8Array} id
  * @param {Uint8Array[]} nodes on the path
@@ -62,7 +72,7 @@ export function lookUp(root, id, nodes) {
  * @param {number} first
  * @param {Uint8Array[]} records within the list
  * @param {Uint8Array[]} hashes of the subtrees outside them
- * @returns {(count: number) => Uint8Array} the root that the list had at a length from first + 1 up to the end of these records
+ * @returns {(begin: number, end: number) => Uint8Array} the hash of a subtree that consists of these records and hashes
  */
 export function checkRange(list, first, records, hashes) {
   const last = first + records.length, /** @type {Map<string, Uint8Array>} */ known = new Map();
@@ -78,14 +88,31 @@ export function checkRange(list, first, records, hashes) {
     } else if (end - begin === 1) {
       found = hashLeaf(records[begin - first]);
     } else {
-      let left = 1;
-      while (2 * left < end - begin) left *= 2;
-      found = hashPair(subtree(begin, begin + left), subtree(begin + left, end));
+      const middle = split(begin, end);
+      found = hashPair(subtree(begin, middle), subtree(middle, end));
     }
     known.set(`${begin} ${end}`, found);
     return found;
   }
 
   need(same(subtree(0, list.count), list.root) && used === hashes.length, "range", "the entries are not those of the signed list");
-  return (count) => subtree(0, count);
+  return subtree;
+}
+
+/** @type {(begin: number, end: number) => number} where the right half of a subtree begins */
+function split(begin, end) {
+  let left = 1;
+  while (2 * left < end - begin) left *= 2;
+  return begin + left;
+}
+
+/**
+ * Returns the largest subtrees between begin and end that have none of the records from first up to last, from the left.
+ * @type {(begin: number, end: number, first: number, last: number) => [number, number][]}
+ */
+export function outside(begin, end, first, last) {
+  if (end <= first || begin >= last) return [[begin, end]];
+  if (begin >= first && end <= last) return [];
+  const middle = split(begin, end);
+  return [...outside(begin, middle, first, last), ...outside(middle, end, first, last)];
 }

@@ -15,7 +15,7 @@ function decodeKey(text) {
 }
 
 /** @param {Members} m */
-const decodePolicy = (m) => ({ owner: decodeKey(m.any("owner")), writers: m.array("writers").map(decodeKey), anybody: m.flag("anybody") });
+export const decodePolicy = (m) => ({ owner: decodeKey(m.any("owner")), writers: m.array("writers").map(decodeKey), anybody: m.flag("anybody") });
 
 /** @param {unknown} object */
 function decodeEntry(object) {

@@ -1,4 +1,4 @@
-// The pages of a topic, and the whole of it: docs/proofs.md, "A page" and "A whole topic, one entry, or absence".
+// The pages of a topic: docs/proofs.md, "A page".
 
 import { header } from "./block.js";
 import { trustedKey } from "./bls.js";
@@ -11,7 +11,7 @@ import { checkRange, listID, lookUp, numberAndTime, recordOf } from "./lists.js"
 import { decodePage } from "./page.js";
 
 const head = cbor.map({ header, root: cbor.hash, certificate: cbor.bytes, links }, { links: [] });
-const proofMap = cbor.map({ head, nodes: cbor.array(cbor.bytes), hashes: cbor.array(cbor.hash), before: cbor.bytes }, { nodes: [], hashes: [], before: none });
+export const proofMap = cbor.map({ head, nodes: cbor.array(cbor.bytes), hashes: cbor.array(cbor.hash), before: cbor.bytes }, { nodes: [], hashes: [], before: none });
 
 /** @typedef {import("./entry.js").Policy} Policy */
 /** @typedef {import("./page.js").Claimed} Claimed */
@@ -38,8 +38,8 @@ const proofMap = cbor.map({ head, nodes: cbor.array(cbor.bytes), hashes: cbor.ar
  * @property {string} digest in hexadecimal
  * @property {boolean} change it only changes the policy
  * @property {Policy | null} policy that it sets
- * @property {boolean} pruned the node has sent neither value nor signature
- * @property {Uint8Array} value
+ * @property {boolean} pruned the page has neither its value nor its signature
+ * @property {Uint8Array | null} value null if it is pruned
  */
 
 /**
@@ -123,7 +123,7 @@ export class TopicChecker {
     return {
       cluster, topic, height, count, offset, end: next >= count, signed: proved?.signed ?? null,
       entries: entries.map(({ number, block, index, time, writer, digest, change, policy, pruned, value }) => (
-        { number, block, index, time: new Date(time), writer, digest: toHex(digest), change, policy, pruned, value })),
+        { number, block, index, time: new Date(time), writer, digest: toHex(digest), change, policy, pruned, value: pruned ? null : value })),
     };
   }
 
@@ -160,48 +160,11 @@ export class TopicChecker {
     need(list.count === BigInt(count), "range", `the list has ${list.count} entries, not ${count}`);
     need((offset > 0) === (before.length > 0), "range", "the record before the entries is missing, or there can be none");
     const records = page.entries.map((e) => recordOf(page.topic, e));
-    const rootAt = checkRange({ count, root: list.root }, Math.max(offset - 1, 0), offset > 0 ? [before, ...records] : records, hashes);
-    need(!this.#root || same(this.#root, rootAt(offset)), "range", "the page continues other entries than those before it: has there been a forced restart?");
+    const subtree = checkRange({ count, root: list.root }, Math.max(offset - 1, 0), offset > 0 ? [before, ...records] : records, hashes);
+    need(!this.#root || same(this.#root, subtree(0, offset)), "range", "the page continues other entries than those before it: has there been a forced restart?");
     need(offset === 0 || !(q.from || q.since) || skips(q, numberAndTime(before)), "range", "the page leaves out the entry before it");
 
     const { key } = checkSigner(trusted, head.links, { named: page.named, message: join("abad/topics/v1", block, head.root), certificate: head.certificate }, "head");
-    return { root: rootAt(offset + records.length), signed: { era: Number(header.era), time: new Date(Number(header.time)), hash: toHex(block), key: key.hex } };
+    return { root: subtree(0, offset + records.length), signed: { era: Number(header.era), time: new Date(Number(header.time)), hash: toHex(block), key: key.hex } };
   }
-}
-
-/**
- * @typedef {object} ProvedTopic
- * @property {string} cluster in hexadecimal
- * @property {string} topic
- * @property {number} height of the block up to which all this holds
- * @property {Page["signed"]} signed
- * @property {number} count of the topic's entries
- * @property {boolean} complete the proof has them all, and all changes of the policy. Otherwise it has one entry
- * @property {Entry[]} entries
- * @property {Entry[]} changes up to that block
- * @property {Policy | null} policy of a complete topic; null: it does not exist
- */
-
-/**
- * Checks what abad proof --topic prints: the pages of all entries followed by those of all changes, or a single page with one entry.
- * @param {string} key the trusted one, in hexadecimal
- * @param {Iterable<unknown>} pages
- * @returns {ProvedTopic}
- * @throws {ProofError}
- */
-export function verifyTopic(key, pages) {
-  trustedKey(key); // null would check no proof
-  const /** @type {Page[]} */ ofEntries = [], /** @type {Page[]} */ ofChanges = [];
-  let checker, checked = ofEntries;
-  for (const document of pages) {
-    const { topic, offset, changes } = decodePage(document);
-    checker ??= new TopicChecker(key, { topic, offset });
-    if (checked === ofEntries && changes && ofEntries.at(-1)?.end) [checker, checked] = [new TopicChecker(key, { topic: ofEntries[0].topic, changes }), ofChanges];
-    checked.push(checker.check(document));
-  }
-  const proved = ofEntries.at(-1), last = ofChanges.at(-1), entries = ofEntries.flatMap((page) => page.entries);
-  const complete = Boolean(proved && ofEntries[0].offset === 0 && last?.end && last.height >= proved.height && (proved.height === 0 || last.signed?.era === proved.signed?.era));
-  need(proved && (complete || (!last && ofEntries.length === 1 && entries.length === 1)), "complete", "it has neither a whole topic with its changes, nor a single entry");
-  const { cluster, topic, height, signed, count } = proved, changes = ofChanges.flatMap((page) => page.entries).filter((e) => e.block <= height);
-  return { cluster, topic, height, signed, count, complete, entries, changes, policy: changes.at(-1)?.policy ?? null };
 }

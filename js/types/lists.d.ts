@@ -11,6 +11,11 @@ export function numberAndTime(record: Uint8Array): {
     time: number;
 };
 /**
+ * @param {Uint8Array} record of a signed list of changes
+ * @returns {import("./entry.js").Policy}
+ */
+export function policyOf(record: Uint8Array): import("./entry.js").Policy;
+/**
  * @param {Uint8Array} root of the map
  * @param {Uint8Array} id
  * @param {Uint8Array[]} nodes on the path
@@ -26,10 +31,11 @@ export function lookUp(root: Uint8Array, id: Uint8Array, nodes: Uint8Array[]): {
  * @param {number} first
  * @param {Uint8Array[]} records within the list
  * @param {Uint8Array[]} hashes of the subtrees outside them
- * @returns {(count: number) => Uint8Array} the root that the list had at a length from first + 1 up to the end of these records
+ * @returns {(begin: number, end: number) => Uint8Array} the hash of a subtree that consists of these records and hashes
  */
 export function checkRange(list: {
     count: number;
     root: Uint8Array;
-}, first: number, records: Uint8Array[], hashes: Uint8Array[]): (count: number) => Uint8Array;
+}, first: number, records: Uint8Array[], hashes: Uint8Array[]): (begin: number, end: number) => Uint8Array;
+export function outside(begin: number, end: number, first: number, last: number): [number, number][];
 export function recordOf(topic: string, e: import("./page.js").Claimed): Uint8Array<ArrayBufferLike>;

@@ -30,10 +30,16 @@ export function decodePage(document: unknown): {
     named: string;
     proof: Uint8Array<ArrayBufferLike>;
 };
+export function decodePolicy(m: Members): {
+    owner: string;
+    writers: string[];
+    anybody: boolean;
+};
 /**
  * an entry according to a page
  */
 export type Claimed = ReturnType<typeof decodeEntry>;
+import { Members } from "./members.js";
 /** @param {unknown} object */
 declare function decodeEntry(object: unknown): {
     number: number;

@@ -1,24 +1,56 @@
 // @ts-nocheck
-/**
- * @typedef {object} ProvedTopic
- * @property {string} cluster in hexadecimal
- * @property {string} topic
- * @property {number} height of the block up to which all this holds
- * @property {Page["signed"]} signed
- * @property {number} count of the topic's entries
- * @property {boolean} complete the proof has them all, and all changes of the policy. Otherwise it has one entry
- * @property {Entry[]} entries
- * @property {Entry[]} changes up to that block
- * @property {Policy | null} policy of a complete topic; null: it does not exist
- */
-/**
- * Checks what abad proof --topic prints: the pages of all entries followed by those of all changes, or a single page with one entry.
- * @param {string} key the trusted one, in hexadecimal
- * @param {Iterable<unknown>} pages
- * @returns {ProvedTopic}
- * @throws {ProofError}
- */
-export function verifyTopic(key: string, pages: Iterable<unknown>): ProvedTopic;
+export const proofMap: cbor.Type<{
+    head: {
+        header: {
+            version: number;
+            cluster: Uint8Array<ArrayBufferLike>;
+            era: bigint;
+            height: bigint;
+            previous: Uint8Array<ArrayBufferLike>;
+            time: bigint;
+            accepted: void;
+            root: Uint8Array<ArrayBufferLike>;
+            values: bigint;
+            roster: Uint8Array<ArrayBufferLike>;
+            next: Uint8Array<ArrayBufferLike>;
+            last: boolean;
+        } & {
+            encoded: Uint8Array;
+        };
+        root: Uint8Array<ArrayBufferLike>;
+        certificate: Uint8Array<ArrayBufferLike>;
+        links: ({
+            header: {
+                version: number;
+                cluster: Uint8Array<ArrayBufferLike>;
+                era: bigint;
+                height: bigint;
+                previous: Uint8Array<ArrayBufferLike>;
+                time: bigint;
+                accepted: void;
+                root: Uint8Array<ArrayBufferLike>;
+                values: bigint;
+                roster: Uint8Array<ArrayBufferLike>;
+                next: Uint8Array<ArrayBufferLike>;
+                last: boolean;
+            } & {
+                encoded: Uint8Array;
+            };
+            certificate: Uint8Array<ArrayBufferLike>;
+            key: Uint8Array<ArrayBufferLike>;
+            members: Uint8Array<ArrayBufferLike>;
+        } & {
+            encoded: Uint8Array;
+        })[];
+    } & {
+        encoded: Uint8Array;
+    };
+    nodes: Uint8Array<ArrayBufferLike>[];
+    hashes: Uint8Array<ArrayBufferLike>[];
+    before: Uint8Array<ArrayBufferLike>;
+} & {
+    encoded: Uint8Array;
+}>;
 /**
  * Checks the pages that answer a query, one after the other.
  *
@@ -45,35 +77,6 @@ export class TopicChecker {
     check(document: unknown): Page;
     #private;
 }
-export type ProvedTopic = {
-    /**
-     * in hexadecimal
-     */
-    cluster: string;
-    topic: string;
-    /**
-     * of the block up to which all this holds
-     */
-    height: number;
-    signed: Page["signed"];
-    /**
-     * of the topic's entries
-     */
-    count: number;
-    /**
-     * the proof has them all, and all changes of the policy. Otherwise it has one entry
-     */
-    complete: boolean;
-    entries: Entry[];
-    /**
-     * up to that block
-     */
-    changes: Entry[];
-    /**
-     * of a complete topic; null: it does not exist
-     */
-    policy: Policy | null;
-};
 export type Policy = import("./entry.js").Policy;
 export type Claimed = import("./page.js").Claimed;
 export type ClaimedPage = ReturnType<typeof decodePage>;
@@ -120,10 +123,13 @@ export type Entry = {
      */
     policy: Policy | null;
     /**
-     * the node has sent neither value nor signature
+     * the page has neither its value nor its signature
      */
     pruned: boolean;
-    value: Uint8Array;
+    /**
+     * null if it is pruned
+     */
+    value: Uint8Array | null;
 };
 export type Page = {
     /**
@@ -158,4 +164,5 @@ export type Page = {
         key: string;
     } | null;
 };
+import * as cbor from "./cbor.js";
 import { decodePage } from "./page.js";

@@ -27,7 +27,16 @@ const checks = {
   attestation: checker.verifyAttestation, beacon: checker.verifyBeacon, eras: checker.verifyEras,
 };
 
+function ofRange({ complete, count, era, range, entries, missing, changes, initialPolicy, policy }) {
+  const bounds = Object.fromEntries(Object.entries(range ?? {}).map(([name, bound]) => [name, Number(bound)]));
+  return { complete, count, era, range: bounds, numbers: entries.map((e) => e.number), missing, changes: changes.length, initial_policy: initialPolicy, policy };
+}
+
 const topicChecks = {
+  range(key, { range: { from, to, since, until } = {}, pages }) {
+    return ofRange(checker.verifyTopic(key, pages, { from, to, since: since && new Date(since), until: until && new Date(until) }));
+  },
+  file: (key, bytes) => ofRange(checker.verifyTopic(key, Buffer.from(bytes, "base64"))),
   topic(key, pages) {
     const { complete, count, policy } = checker.verifyTopic(key, pages);
     return { complete, count, policy };

@@ -1,11 +1,12 @@
 // Writing and reading a topic: docs/topics.md.
 
 import { hash, join, toBase64, toHex } from "../bytes.js";
+import { verifyTopic } from "../coverage.js";
 import { isName, isPolicy, policyText, signedBytes, writerKey } from "../entry.js";
 import { need } from "../error.js";
 import { Members } from "../members.js";
 import { decodePage } from "../page.js";
-import { TopicChecker, verifyTopic } from "../topic.js";
+import { TopicChecker } from "../topic.js";
 import { Failure, malformed, Refused, Unavailable, Unknown } from "./errors.js";
 import { bytesOf, decoded } from "./http.js";
 import { random } from "./ids.js";

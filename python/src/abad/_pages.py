@@ -1,6 +1,6 @@
-"""The pages of a topic, and the whole of it: docs/proofs.md, from "Records and lists" on."""
+"""The pages of a topic: docs/proofs.md, from "Records and lists" to "A page"."""
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime, timedelta
 from functools import cache
@@ -22,13 +22,13 @@ EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 
 @dataclass(frozen=True)
 class Entry:
-    """An entry of a topic. `time` is in Unix milliseconds. If it is `pruned`, the node has sent no value.
+    """An entry of a topic. `time` is in Unix milliseconds. If it is `pruned`, its value is gone, and `value` is None.
 
     `policy` is the one that it has set, and a `change` does nothing else.
     """
 
     number: int
-    value: bytes
+    value: bytes | None
     writer: str
     pruned: bool
     block: int
@@ -59,7 +59,7 @@ def _policy(m: Members) -> Policy:
 def _entry(m: Members) -> Entry:
     return Entry(
         number=m.integer("number"),
-        value=m.base64("value"),
+        value=m.base64("value") or (None if m.flag("pruned") else b""),
         writer=_key(m.raw.get("writer")),
         pruned=m.flag("pruned"),
         block=m.integer("block"),
@@ -93,7 +93,7 @@ class Page:
         need(e.change or not e.policy or (e.number == 1 and e.policy == Policy(e.writer)), "entry", f"{what} cannot have set this policy")
         if e.pruned and not (header or e.value or armor):
             return
-        key, message, lines = key_bytes(e.writer), utf8(header) + e.value, HEADER.fullmatch(header)
+        key, message, lines = key_bytes(e.writer), utf8(header) + (e.value or b""), HEADER.fullmatch(header)
         signature = parse_armor(armor, key)
         if not (lines and signature and e.value and e.writer != NO_KEY and int(lines[4] or 0) <= MAX_INTEGER):
             raise invalid("entry", f"{what} is malformed")
@@ -227,46 +227,3 @@ class Checker:
             need(q.skips(number, time), "range", "the page leaves out the entry before it")
         check_signer(trusted, proof.links, Signed(page.named, b"abad/topics/v1" + header.hash + proof.root, proof.certificate))
         return replace(self, count=count, root=subtree(0, page.next) if page.entries else self.root, era=header.era, time=header.time)
-
-
-@dataclass(frozen=True)
-class ProvedTopic:
-    """A topic up to the block `height`, whose `time` is in Unix milliseconds.
-
-    If it is `complete`, these are all its entries, and a `policy` of None proves that it does not exist. Otherwise there is one entry.
-    """
-
-    topic: str
-    complete: bool
-    count: int
-    entries: list[Entry]
-    changes: list[Entry]
-    policy: Policy | None
-    height: int
-    time: int
-
-
-def verify_topic(key: str, pages: Iterable[object]) -> ProvedTopic:
-    """Checks what `Topic.prove` returns, or the parsed lines of `abad proof --topic`."""
-    trusted_key(key)  # None would check no proof
-    of_entries: list[tuple[Page, Checker]] = []
-    of_changes: list[tuple[Page, Checker]] = []
-    for page in map(Page, pages):
-        if of_changes or (page.changes and of_entries and of_entries[-1][0].end):
-            checked, query = of_changes, Query(of_entries[0][0].topic, changes=True)
-        else:
-            checked, query = of_entries, Query(page.topic, offset=page.offset)
-        checked.append((page, (checked[-1][1] if checked else Checker(query)).check(key, page)))
-    need(of_entries, "complete", "it has no pages")
-    (proved, head), complete = of_entries[-1], False
-    entries = [e for page, _ in of_entries for e in page.entries]
-    changes = [e for page, _ in of_changes for e in page.entries if e.block <= proved.height]
-    if of_changes:
-        last, later = of_changes[-1]
-        complete = (
-            of_entries[0][0].offset == 0 and last.end and last.height >= proved.height and (not proved.height or later.era == head.era)
-        )
-    need(complete or (not of_changes and len(of_entries) == len(entries) == 1), "complete", "it has neither a whole topic nor one entry")
-    return ProvedTopic(
-        proved.topic, complete, proved.count, entries, changes, changes[-1].policy if changes else None, proved.height, head.time
-    )

@@ -13,11 +13,12 @@ from typing import Any
 from ._arguments import EPOCH, flag, instant, integer, mistyped, shown
 from ._block import sha
 from ._cluster import Call, Cluster, Exhausted, Node, reading
+from ._coverage import verify_topic
 from ._entry import NONCE, Policy, is_name, key_bytes
 from ._errors import Refused
 from ._http import Failure, malformed
 from ._members import to_base64
-from ._pages import Entry, Page, Query, verify_topic
+from ._pages import Entry, Page, Query
 from ._reading import PageReader
 from ._signer import Signer, as_signer, sign_within
 from ._writers import PublicKey, public_key, public_keys
