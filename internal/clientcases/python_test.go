@@ -25,7 +25,11 @@ func installPython(t *testing.T) library {
 
 func TestPythonLibrary(t *testing.T) {
 	tier.Slow(t)
-	proctest.Output(t, installPython(t).program("../../python/tests", `import sys, unittest
+	withProgram(t, func(program string) {
+		cmd := installPython(t).program("../../python/tests", `import sys, unittest
 sys.dont_write_bytecode = True
-unittest.main(None, argv=["unittest", "discover"])`))
+unittest.main(None, argv=["unittest", "discover"])`)
+		cmd.Env = append(cmd.Environ(), "ABAD_TEST_URL="+startCluster(t, program, 1).urls[0])
+		proctest.Output(t, cmd)
+	})
 }

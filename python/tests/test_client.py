@@ -5,6 +5,7 @@ import io
 import json
 import pickle
 import socket
+import ssl
 import sys
 import tempfile
 import unittest
@@ -43,14 +44,15 @@ def stream(*values: dict[str, object]) -> list[bytes]:
 
 
 class Case(unittest.TestCase):
-    def serve(self, script: Script, status: dict[str, Any] = STATUS) -> str:
+    def serve(self, script: Script, status: dict[str, Any] | Callable[[], list[bytes]] = STATUS) -> str:
         class Handler(BaseHTTPRequestHandler):
             protocol_version = "HTTP/1.1"
 
             def do_GET(self) -> None:
                 self.rfile.read(int(self.headers.get("Content-Length", 0)))
                 path = self.path.partition("?")[0]
-                for piece in answer(status) if path == "/v1/status" else script(f"{self.command} {path}"):
+                own = status if callable(status) else lambda: answer(status)
+                for piece in own() if path == "/v1/status" else script(f"{self.command} {path}"):
                     self.wfile.write(piece)
 
             do_POST = do_GET
@@ -163,6 +165,27 @@ class Nodes(Case):
         self.assertRaises(abad.Refused, self.client(other, ours[0]).submit, b"a")
         self.assertFalse(asked.is_set())
 
+    def test_addresses_that_change_hands_get_no_value(self) -> None:
+        """Two addresses of seven nodes never confirm the cluster's id."""
+        for addresses, nodes in (1, 4), (4, 4), (2, 7):
+            with self.subTest(addresses):
+                status = {**STATUS, "nodes": nodes}
+                client = self.client(*(self.serve(lambda _: answer({"block": 1, "id": ID}), status) for _ in range(addresses)))
+                client.submit(b"a", id=ID)
+                for node in client._cluster.nodes:
+                    with client._cluster._changed:
+                        client._cluster._changed.wait_for(lambda node=node: node.asked is None)  # type: ignore[misc]
+                    node.came -= 60
+                status["cluster"] = "cd" * 32
+                with self.assertRaises(abad.Refused) as caught:
+                    client.submit(b"a", id=ID)
+                self.assertEqual(caught.exception.code, "other_cluster")
+
+    def test_one_address_with_another_key_gets_no_value(self) -> None:
+        url = self.serve(lambda request: answer({"key": "ab" * 96} if request == "GET /v1/eras" else {"block": 1, "id": ID}))
+        self.assertEqual(self.client(url, key="ab" * 96).submit(b"a", id=ID).block, 1)
+        self.assertRaisesRegex(abad.Refused, "its key does not follow", self.client(url, key="cd" * 96).submit, b"a", id=ID)
+
     def balance(self, backends: list[str]) -> str:
         """Returns an address whose new connections go to the last of the backends."""
         self.enterContext(patch("socket.getaddrinfo", lambda *_, **__: [(socket.AF_INET, socket.SOCK_STREAM, 0, "", at())]))
@@ -206,6 +229,45 @@ class Nodes(Case):
 
         with patch("socket.getaddrinfo", resolve):
             self.assertEqual(self.client("http://nodes.test:7500").submit(b"a", id=ID).block, 1)
+
+
+class Proxies(Case):
+    def once(self, first: list[bytes], then: list[bytes]) -> abad.Client:
+        answers = iter([first])
+        return self.client(self.serve(lambda _: next(answers, then)))
+
+    def test_a_passing_refusal_is_retried(self) -> None:
+        for status, body in (429, b""), (500, b"<html>"), (502, {"error": "no", "code": "upstream"}), (503, b"<html>"), (504, b"\xff"):
+            with self.subTest(status):
+                busy = answer(body, status)
+                self.assertEqual(self.once(busy, answer({"block": 1, "id": ID})).submit(b"a", id=ID).block, 1)
+                self.assertEqual(len(list(self.once(busy, answer(PAGE)).log())), 1)
+                self.assertEqual(next(self.once(busy, stream({"block": 1})).log(follow=True)).block, 1)
+
+    def test_a_refusal_is_named_and_does_not_speak_for_the_node(self) -> None:
+        for status in 200, 302, 401, 403, 404, 407, 413, 429, 503:
+            for body in b"<html>", *([{"error": "Forbidden"}] if status != 200 else []):
+                with self.subTest(status, body=body):
+                    refusal = answer(body, status, "Retry-After: 3600\r\n")
+                    client = self.once(refusal, refusal)
+                    self.assertRaisesRegex(abad.Unknown, "a proxy", client.submit, b"a")
+                    self.assertRaisesRegex(abad.Unavailable, "a proxy", client.get, ID)
+
+    def test_an_old_node_refuses_without_a_code(self) -> None:
+        url = self.serve(lambda _: answer({"error": "too large"}, 413), {**STATUS, "rules": 1})
+        self.assertRaisesRegex(abad.Refused, "too large$", self.client(url).submit, b"a")
+
+    def test_an_older_version_of_tls_is_named(self) -> None:
+        tls, listener = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER), self.enterContext(socket.create_server(("127.0.0.1", 0)))
+        tls.maximum_version = ssl.TLSVersion.TLSv1_2
+
+        def accept() -> None:
+            with suppress(ssl.SSLError):
+                tls.wrap_socket(listener.accept()[0], server_side=True)
+
+        Thread(target=accept, daemon=True).start()
+        client = self.client(f"https://127.0.0.1:{listener.getsockname()[1]}")
+        self.assertRaisesRegex(abad.Refused, "need TLS 1.3, so turn it on at a proxy", client.submit, b"a")
 
 
 class Input(Case):

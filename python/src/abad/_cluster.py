@@ -115,6 +115,15 @@ def _outsider(failure: Failure) -> bool:
     return failure.code in ("read_only", "other_cluster")
 
 
+def _match_key(key: str, eras: Answer) -> None:
+    try:
+        if eras.string("key") != key:
+            verify_eras(key, eras.raw)
+    except (ProofError, ValueError) as error:
+        proof = error if isinstance(error, ProofError) else None
+        raise Failure(f"its key does not follow from the client's: {error}", "other_cluster", 412, proof=proof) from None
+
+
 def _pause(tries: int) -> float:
     return min(MIN_PAUSE * 2.0 ** min(tries, 10), MAX_PAUSE) * random.uniform(1, 1.25)
 
@@ -135,6 +144,7 @@ class Cluster:
         self._most = max(len(nodes) - self.liars, self.liars + 1)  # so many can be waited for, and one of them is correct
         self._id, self._size = cluster_id, size
         self._learned_key, self._key_came = "", -inf
+        self._unmatched_key = None if cluster_id or self.several else key  # only this says which cluster the one address must be of
         self._has_token = has_token
         self._may_submit = False  # a node has confirmed the token's role
         self._first = 0  # where the next tour begins
@@ -196,8 +206,7 @@ class Cluster:
         if self.key and self.several and not self._id:  # the key tells which addresses are of the right cluster
             with node.open("/v1/eras", {}, {}, None, MAX_ERAS, wait, monotonic() + 4 * TURN) as (eras, _):
                 document = Answer.parse(read(eras, MAX_ERAS))
-            if document.string("key") != self.key:
-                verify_eras(self.key, document.raw)
+            _match_key(self.key, document)
         height, id_time, skew = s.integer("height"), s.integer("id_time"), s.raw.get("skew_s", 0)
         try:
             now = id_time / 1000 or parsedate_to_datetime(response.headers.get("Date", "")).timestamp() - skew
@@ -216,9 +225,6 @@ class Cluster:
             report = self._report(node, early)
         except Failure as failure:
             report = failure
-        except (ProofError, ValueError) as error:
-            proof = error if isinstance(error, ProofError) else None
-            report = Failure(f"its key does not follow from the client's: {error}", "other_cluster", 412, proof=proof)
         with self._changed:
             if isinstance(report, Report) and node.cluster and report.cluster not in (node.cluster, self._id or self._usual_id()):
                 # It gets no vote, or a client that is not sure of its cluster yet would follow the addresses to another one.
@@ -360,6 +366,13 @@ class Cluster:
 
     def screen(self, call: Call, node: Node, size: int, entry: bool = False) -> None:
         """Keeps a write from a node that is known to refuse it, so that the usual mistakes have a certain outcome."""
+        if key := self._unmatched_key:
+            try:
+                _match_key(key, self.ask(call, node, "/v1/eras", {}, MAX_ERAS))
+            except Failure as failure:
+                failure.sent = False
+                raise
+            self._unmatched_key = None
         report = node.report
         if not self.several or not isinstance(report, Report):
             return

@@ -10,7 +10,7 @@ class Error(Exception):
 
 
 class Refused(Error):
-    """The write has no effect and never will, or the nodes refuse the read."""
+    """The write does not count and never will, or the nodes refuse the read. An entry that its topic refuses stays in the log."""
 
 
 class Unknown(Error):

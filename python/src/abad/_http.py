@@ -284,15 +284,12 @@ def _refusal(response: HTTPResponse, sends_codes: bool) -> Failure:
         if (refusal.code or not sends_codes) and status not in (407, 502, 504):
             return refusal
     # The failure gets no status, since a proxy does not speak for the node: that may have seen the request.
-    if status // 100 == 3:
-        hint = "a proxy or another service redirects, and redirects are not followed"
-    elif status in PROXY_PASSING or status in (401, 403, 407, 413):
-        hint = f"a proxy refuses the request ({http.client.responses.get(status, 'the node is out of its reach')})"
-    else:
-        hint = "is a proxy or another service at this address, or https?"
-    return Failure(
-        f"status {status}, not from abad: {hint}", "malformed", passing=status in PROXY_PASSING, retry_after=_seconds(retry_after)
-    )
+    if status in PROXY_PASSING or status in (401, 403, 407, 413):
+        reason = http.client.responses.get(status, "the node is out of its reach")
+        message = f"a proxy answers in place of the node, with status {status} ({reason})"
+        return Failure(message, "proxy", passing=status in PROXY_PASSING, retry_after=_seconds(retry_after))
+    hint = "is a proxy or another service at this address" + ("? Redirects are not followed" if status // 100 == 3 else ", or https?")
+    return Failure(f"status {status}, not from abad: {hint}", "malformed")
 
 
 def events(response: HTTPResponse) -> Iterator[tuple[bytes, bytes]]:

@@ -1,7 +1,7 @@
 """Fetching the pages of a topic: docs/topics.md, "What a reader accepts"."""
 
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from contextlib import suppress
 from math import inf
 from typing import NamedTuple
@@ -9,10 +9,12 @@ from typing import NamedTuple
 from ._cluster import MIN_PAUSE, TURN, Call, Cluster, Exhausted, Node
 from ._errors import ProofError, Refused
 from ._http import Answer, Failure, malformed
-from ._pages import MAX_ENTRIES, Checker, Entry, Page, Query
+from ._pages import MAX_ENTRIES, Checker, Page, Query
+from ._range import Range
 from ._recency import Block, Statuses
 
 MAX_PAGE = 24 << 20  # a page has about 2 MiB of values, and one entry more
+WHOLE = Range()
 
 
 def behind(height: int, least: int) -> Failure:
@@ -64,22 +66,21 @@ class Checked(NamedTuple):
 
 
 class PageReader:
-    """Reads one list of a topic, up to the first entry that is `beyond`. With a `key`, even one trusted node must prove it."""
+    """Reads one list of a topic, and looks for no value beyond `bounds`. With a `key`, even one trusted node must prove it."""
 
     def __init__(
         self,
         cluster: Cluster,
         query: Query,
+        bounds: Range = WHOLE,
         *,
         fresh: bool = False,
         follow: bool = False,
         key: str | None = None,
         least: int = 0,
-        to: int | None = None,
-        beyond: Callable[[Entry], bool] = lambda _: False,
     ) -> None:
         self.cluster, self.checker, self.floor = cluster, Checker(query), Floor(cluster, fresh)
-        self.follow, self.key, self.least, self.to, self.beyond = follow, key, least, to, beyond
+        self.follow, self.key, self.least, self.bounds = follow, key, least, bounds
         self.mark: Block | None = None  # the reader's entries are the log's for as long as this block is
         self._count = 0  # of the last page
         self._failed = False  # an attempt has, since the last statuses
@@ -111,7 +112,7 @@ class PageReader:
                 self._failed = True
                 raise
             entries = [] if checked.page.changes else checked.page.entries
-            missing = [i for i, entry in enumerate(entries) if entry.pruned and not self.beyond(entry)]
+            missing = [i for i, entry in enumerate(entries) if entry.pruned and not self.bounds._beyond(entry)]
             if missing and cluster.several:
                 lacking.append((missing[0], len(lacking), checked))
                 call.deadline = min(call.deadline, time.monotonic() + 2 * TURN)  # this page is better than waiting for a node that is down
@@ -177,9 +178,9 @@ class PageReader:
         return Checked(page, after, after.era)
 
     def _limit(self) -> int:
-        q = self.checker.query
-        known = self.to is not None and not (q.writer or q.changes or q.since or q.last)  # where the page begins
-        return min(max((self.to or 0) - max(q.offset, q.start - 1), 1), MAX_ENTRIES) if known else 0
+        q, to = self.checker.query, self.bounds.to
+        known = to and not (q.writer or q.changes or q.since or q.last)  # where the page begins
+        return min(max(to - max(q.offset, q.start - 1), 1), MAX_ENTRIES) if known else 0
 
     def _era_of_unproved(self, call: Call, answer: Answer, page: Page) -> int:
         era = answer.integer("era")

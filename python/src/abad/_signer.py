@@ -34,7 +34,7 @@ class Signer:
     def __init__(self, key: Ed25519PrivateKey | bytes) -> None:
         if isinstance(key, bytes) and len(key) == SEED_SIZE:
             key = Ed25519PrivateKey.from_private_bytes(key)
-        if isinstance(key, bytes) or not callable(getattr(key, "public_key", None)):
+        if isinstance(key, bytes) or not all(callable(getattr(key, name, None)) for name in ("public_key", "sign")):
             raise mistyped("the key", "an Ed25519PrivateKey or a seed of 32 bytes (Signer.parse and Signer.load read files)", key)
         if not isinstance(public := key.public_key(), Ed25519PublicKey):
             raise unsupported(type(public).__name__)
@@ -167,7 +167,7 @@ def sign_within(seconds: float, signer: Signer, message: bytes) -> bytes:
 
     Thread(target=copy_context().run, args=(sign,), name="abad signer", daemon=True).start()
     if not wait([result], min(seconds, TIMEOUT_MAX)).done:
-        raise Refused("the signer has not answered within the timeout, so nothing was sent", code="unsigned")
+        raise Refused("the signer has not answered within the timeout, so nothing was sent", code="unreachable")
     signed, head = result.result(), b"\xff" + NAMESPACE + key_bytes(signer.public_key)
     if not isinstance(signed, bytes | bytearray) or signed[: len(head)] != head or signed[len(head) + SIGNATURE_SIZE :] != message:
         raise ValueError("the signer has not returned the entry with this message, as Signer.sign does")

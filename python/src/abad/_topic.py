@@ -7,10 +7,10 @@ import uuid
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, fields, replace
-from datetime import date, timedelta
+from datetime import date
 from typing import Any
 
-from ._arguments import EPOCH, flag, instant, integer, mistyped, shown
+from ._arguments import flag, instant, integer, mistyped, shown
 from ._block import sha
 from ._cluster import Call, Cluster, Exhausted, Node, reading
 from ._coverage import verify_topic
@@ -19,6 +19,7 @@ from ._errors import Refused
 from ._http import Failure, malformed
 from ._members import to_base64
 from ._pages import Entry, Page, Query
+from ._range import Range, assemble
 from ._reading import PageReader
 from ._signer import Signer, as_signer, sign_within
 from ._writers import PublicKey, public_key, public_keys
@@ -254,30 +255,8 @@ class Topic:
             raise ValueError("start, since, last and offset each say where to begin, and cannot be combined")
         if query.changes and query.writer:
             raise ValueError("changes and writer cannot be combined")
-        to, end = None if to is None else integer("to", to, int(start)), None if until is None else instant("until", until)
-        if end and query.since and end < query.since:
-            raise ValueError("until is before since")
-
-        def is_late(time: int) -> bool:
-            return end is not None and 1000 * time >= (end - EPOCH) // timedelta(microseconds=1)
-
-        def beyond(entry: Entry) -> bool:
-            return (to is not None and entry.number > to) or is_late(entry.time)
-
-        reader = PageReader(self._cluster, query, fresh=flag("fresh", fresh), follow=flag("follow", follow), to=to, beyond=beyond)
-
-        def iterate() -> Iterator[Entry]:
-            for page in _pages(reader):
-                for entry in page.entries:
-                    if beyond(entry):
-                        return
-                    yield entry
-                    if entry.number == to and not query.changes:
-                        return
-                if page.end and reader.checker.time and is_late(reader.checker.time):  # later entries are no older than the proof
-                    return
-
-        return iterate()
+        bounds = Range._of(query.start or None, to, since, until)
+        return _entries(PageReader(self._cluster, query, bounds, fresh=flag("fresh", fresh), follow=flag("follow", follow)))
 
     def last(self, *, fresh: bool = False) -> Entry | None:
         """Returns the last entry, whose number is the topic's count, or None if there is none.
@@ -295,14 +274,21 @@ class Topic:
         policy = page.entries[-1].policy if page.entries else None
         return TopicPolicy(policy.owner, policy.writers, policy.anybody, page.count) if policy else None
 
-    def prove(self, *, fresh: bool = False) -> list[dict[str, Any]]:
-        """Returns the checked proof of the whole topic or its absence, for `verify_topic`."""
-        fresh = flag("fresh", fresh)
+    def prove(
+        self, *, start: int | None = None, to: int | None = None, since: Time | None = None, until: Time | None = None, fresh: bool = False
+    ) -> list[dict[str, Any]]:
+        """Returns the checked proof of a range, the whole topic or its absence, for `verify_topic`. It has no value outside the range.
+
+        Raises `ProofError` if the range has not ended yet.
+        """
+        bounds, fresh = Range._of(start, to, since, until), flag("fresh", fresh)
         with reading():
             key = self._cluster.proving_key(self._cluster.call())
-        pages = list(_pages(PageReader(self._cluster, Query(self.name), fresh=fresh, key=key)))
-        pages += _pages(PageReader(self._cluster, Query(self.name, changes=True), key=key, least=pages[-1].height))
-        documents = [page.document for page in pages]
+
+        def read(query: Query, least: int) -> Iterator[Page]:
+            return _pages(PageReader(self._cluster, query, bounds, fresh=fresh and not query.changes, key=key, least=least))
+
+        documents = assemble(self.name, bounds, read)
         verify_topic(key, documents)
         return documents
 
@@ -310,3 +296,15 @@ class Topic:
 def _pages(reader: PageReader) -> Iterator[Page]:
     with reading():
         yield from reader.pages()
+
+
+def _entries(reader: PageReader) -> Iterator[Entry]:
+    bounds = reader.bounds
+    for page in _pages(reader):
+        for entry in page.entries:
+            if not bounds._beyond(entry):
+                yield entry
+            if bounds._closed_by(entry, page.changes):
+                return
+        if page.end and 0 < bounds.until <= reader.checker.time:  # later entries are no older than the proof
+            return
