@@ -51,6 +51,15 @@ func (c *cluster) level(t *testing.T, block uint64) {
 	c.await(t, "the block at all nodes", func(s api.Status) bool { return s.Ready && s.Height >= block })
 }
 
+// fill adds at least so many blocks.
+func (c *cluster) fill(t *testing.T, blocks int) {
+	reference := c.reference(t, 0)
+	for range blocks {
+		_, err := reference.Submit(t.Context(), []byte("filler"))
+		must(t, err)
+	}
+}
+
 // newInstance returns a client that has no history, and begins with its first address.
 func newInstance(client object) object {
 	return with(client, "timeout", patience.Seconds()-float64(instances.Add(1))/1000)
@@ -139,19 +148,20 @@ func boastingNode(t *testing.T, c *cluster, d *driver) {
 			node.ServeHTTP(w, r)
 		}
 	})
+	c.fill(t, 1)
 	client, topic := c.after(boaster), object{"topic": ownTopic(t)}
 	if r := d.call(client, "append", object{"topic": ownTopic(t), "value": []byte("one")}).ok(t); r.Block != 1000000000 {
 		t.Logf("the first node was passed over: %+v", r)
 	}
 	d.call(client, "last", topic).is(t, "one")
 
-	for _, lie := range []object{{"height": 1000000000}, {"era": 2, "ended": []string{"0:" + strings.Repeat("0", 64)}}} {
+	for _, lie := range []object{{"height": 1000000000}, {"era": 2, "ended": []string{"1:" + strings.Repeat("ab", 32)}}} {
 		liar := c.faulty(t, 0, only("/v1/status", edits(func(s object) {
 			for name, value := range lie {
 				s[name] = value
 			}
 		})))
-		d.call(c.after(liar), "last", topic).is(t, "one")
+		d.call(at(liar, c.urls[1], c.urls[2], dead(t)), "last", topic).is(t, "one") // it cannot do without the liar's status
 	}
 }
 
@@ -212,26 +222,43 @@ type following struct {
 	topic   string
 	owner   writer
 	writer  *driver
+	closed  atomic.Bool // the gate
 	replied []func() int
 	ends    map[string]func() outcome
 }
 
-// startReaders follows a new topic for three entries, and writes the first.
+// startReaders writes the first entry of a topic, and follows it for three.
 func startReaders(t *testing.T, c *cluster, drivers []*driver, topic string) *following {
 	f := &following{topic: topic, owner: newWriter(t, ""), writer: drivers[0], ends: map[string]func() outcome{}}
-	withoutEra := c.faulty(t, 1, only("GET /v1/topics/", edits(func(page object) { delete(page, "era") }))) // as in release 0.4.0
+	f.write(t, c, "kept")
+	// Behind the gate, readers miss the time in which the topic is shorter than they know it.
+	gate := func(w http.ResponseWriter, r *http.Request, node http.Handler) {
+		if f.closed.Load() {
+			panic(http.ErrAbortHandler)
+		}
+		node.ServeHTTP(w, r)
+	}
+	gated := c.allFaulty(t, gate)
+	older := c.faulty(t, 1, func(w http.ResponseWriter, r *http.Request, node http.Handler) {
+		gate(w, r, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			only("GET /v1/topics/", edits(func(page object) { delete(page, "era") }))(w, r, node) // as in release 0.4.0
+		}))
+	})
+	f.follow(t, drivers, map[string]object{
+		"cluster.toml": c.all(), "one address": at(c.urls[1]), "gates": at(gated...), "one gate": at(gated[1]),
+		"one gate and the key": with(at(gated[1]), "key", c.key), "an older node": at(older),
+	})
+	return f
+}
+
+func (f *following) follow(t *testing.T, drivers []*driver, clients map[string]object) {
 	for _, d := range drivers {
-		for name, client := range map[string]object{
-			"cluster.toml": c.all(), "all addresses": at(c.urls...), "one address": at(c.urls[1]),
-			"one address and the key": with(at(c.urls[1]), "key", c.key), "an older node": at(withoutEra),
-		} {
-			replied, end := d.watch(client, "entries", object{"topic": topic, "follow": true, "take": 3})
+		for name, client := range clients {
+			replied, end := d.watch(client, "entries", object{"topic": f.topic, "follow": true, "take": 3})
 			f.replied, f.ends[d.name+" with "+name] = append(f.replied, replied), end
 		}
 	}
-	f.write(t, c, "kept")
 	f.await(t, 1)
-	return f
 }
 
 func (f *following) write(t *testing.T, c *cluster, value string) result {
@@ -253,10 +280,7 @@ func forcedRestart(t *testing.T, c *cluster, drivers []*driver, survivors *follo
 	for node, url := range c.urls {
 		c.run(t, "backup", "--api", url, filepath.Join(dir, fmt.Sprint(node)))
 	}
-	for i := range 20 { // so that the dropped page is of a higher block than the new log
-		_, err := c.reference(t, 0).Submit(t.Context(), own(t, fmt.Sprint(i)))
-		must(t, err)
-	}
+	c.fill(t, 20) // so that the dropped page is of a higher block than the new log
 	c.level(t, losers.write(t, c, "dropped").Block)
 	losers.await(t, 2)
 	rec, topic := new(recorder), object{"topic": losers.topic}
@@ -268,6 +292,9 @@ func forcedRestart(t *testing.T, c *cluster, drivers []*driver, survivors *follo
 	})
 	rec.replays.Store(true)
 
+	survivors.follow(t, drivers, map[string]object{"a page of a dropped block": c.all(), "such a page from one address": at(c.urls[1])})
+
+	losers.closed.Store(true)
 	c.restartFrom(t, dir)
 	check := func(want string) {
 		each(t, drivers, func(t *testing.T, d *driver) {
@@ -278,9 +305,12 @@ func forcedRestart(t *testing.T, c *cluster, drivers []*driver, survivors *follo
 		})
 	}
 	check("kept") // the new era has no block yet
-	losers.write(t, c, "second")
+	c.level(t, losers.write(t, c, "second").Block)
+	check("second")
+	c.fill(t, 30) // so that the next entry seems to follow the dropped one
 	c.level(t, losers.write(t, c, "third").Block)
 	check("third")
+	losers.closed.Store(false)
 
 	survivors.write(t, c, "second")
 	survivors.write(t, c, "third")
