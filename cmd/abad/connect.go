@@ -52,7 +52,7 @@ func addAccessFlags(commands []*cli.Command) {
 		if hasFlag(c, "api") {
 			addTargetFlags(c)
 		}
-		if hasFlag(c, "api") || hasFlag(c, "cluster") {
+		if hasFlag(c, "api") || hasFlag(c, "cluster") && c.Name != "verify" { // which is offline
 			addTimeout(c)
 			c.Flags = append(c.Flags, tokenFlag(), caFlag())
 		}
