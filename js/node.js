@@ -10,6 +10,8 @@ import https from "node:https";
 import process from "node:process";
 import tls from "node:tls";
 import "./src/webcrypto.js";
+import { atMost } from "./src/arguments.js";
+import { textOf } from "./src/text.js";
 import { Client as PortableClient } from "./abad-client.js";
 
 export * from "./abad-client.js";
@@ -17,6 +19,9 @@ export * from "./abad-client.js";
 /** Milliseconds for which an idle connection is kept, and for which one IP address is tried before the next. */
 const idleTime = 30_000, connectTime = 1000;
 const /** @type {tls.SecureVersion} */ minVersion = "TLSv1.3";
+/** What OpenSSL says if the other side has only older versions. */
+const oldTLS = /alert protocol version|unsupported protocol|alert handshake failure/;
+const lacksTLS = "it refuses a handshake of TLS 1.3, which clients need and all nodes have: turn that on at the proxy before the node";
 
 /** @type {(tag: number, ...parts: (Uint8Array | string)[]) => Buffer} A string is hexadecimal. */
 function der(tag, ...parts) {
@@ -92,7 +97,8 @@ function connect({ url, key }, ca) {
       });
       sending.on("error", (error) => {
         const untrusted = Boolean(/** @type {tls.TLSSocket | null} */ (sending.socket)?.authorizationError);
-        reject(Object.assign(new Error(error.message || /** @type {NodeJS.ErrnoException} */ (error).code), { unsent, untrusted }));
+        const lasting = oldTLS.test(error.message), message = lasting ? lacksTLS : error.message || /** @type {NodeJS.ErrnoException} */ (error).code;
+        reject(Object.assign(new Error(message), { unsent, untrusted, lasting }));
       });
       sending.end(body);
     }),
@@ -102,6 +108,7 @@ function connect({ url, key }, ca) {
 export class Client extends PortableClient {
   /** @param {import("./abad-client.js").Options} options */
   constructor(options) {
-    super(options, (address) => connect(address, options.ca));
+    atMost(arguments, 1);
+    super(options, (address) => connect(address, options.ca ? textOf(options.ca, "ca") : undefined));
   }
 }

@@ -28,6 +28,29 @@ const inPage = `(async ({ cluster, urls }) => {
 	return seen;
 })(%s)`
 
+// manyFollowers follows more logs and topics than a browser has connections to a node, with clients from two copies of
+// the library, as two tabs have them. It returns the most requests that have waited at the node, and what each has read.
+const manyFollowers = `(async (url) => {
+	const copies = [await import("/abad-client.js"), await import("/abad-client.js?copy")], send = fetch;
+	const client = (i) => new copies[i %% 2].Client({ urls: [url] }), signer = copies[0].Signer.generate(), from = (await client(0).submit("before")).block + 1;
+	let waiting = 0, most = 0, settle;
+	const settled = new Promise((resolve) => (settle = resolve));
+	globalThis.fetch = (address, request) => {
+		const polls = /wait=/.test(address);
+		if (polls || /stream/.test(address)) most = Math.max(most, ++waiting);
+		if (most > 4 || /limit=1/.test(address)) settle();
+		return send(address, request).finally(() => (waiting -= polls));
+	};
+	const follow = (items) => Array.from({ length: 7 }, async (_, i) => new TextDecoder().decode((await items(client(i)).next()).value.value));
+	const topics = follow((c) => c.topic("room").entries({ follow: true }));
+	await settled;
+	const logs = follow((c) => c.log({ from, follow: true }));
+	await client(0).submit("v");
+	await client(1).topic("room").append("e", signer);
+	const read = await Promise.all([...logs, ...topics]);
+	return most + " " + read.join("");
+})(%q)`
+
 func TestInABrowser(t *testing.T) {
 	site := httptest.NewServer(http.FileServer(http.Dir("../../js")))
 	defer site.Close()
@@ -49,5 +72,8 @@ func TestInABrowser(t *testing.T) {
 		}
 		tab.Await(fmt.Sprintf(`new (await import("/abad-client.js")).Client({ urls: [%q] }).submit("own")`, taken))
 		c.has(t, []byte("own"), 1)
+		if got := tab.Await(fmt.Sprintf(manyFollowers, c.urls[1])); got != "4 vvvvvvveeeeeee" {
+			t.Errorf("many followers see %q", got)
+		}
 	})
 }

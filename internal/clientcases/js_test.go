@@ -14,7 +14,7 @@ import (
 func init() { installers["js"] = installJS }
 
 func installJS(t *testing.T) library {
-	need(t, "node", "npm")
+	need(t, "node", "npm", "openssl")
 	project := t.TempDir()
 	in := func(dir string, args ...string) *exec.Cmd {
 		cmd := exec.Command(args[0], args[1:]...)
@@ -32,6 +32,11 @@ func installJS(t *testing.T) library {
 	return library{driver: in(project, "node", "driver.mjs"), language: "js", program: program, platform: func(t *testing.T, c *cluster) {
 		if out := proctest.Output(t, program(t.TempDir(), fmt.Sprintf(severalAddresses, c.urls[1]))); out != "hello\n" {
 			t.Errorf("it prints %q", out)
+		}
+		calls := program(t.TempDir(), read(t, "../../js/test/calls.js"))
+		calls.Args = append(calls.Args, c.urls[1], filepath.Join(c.homes[1], "cluster.toml"))
+		if out, err := calls.CombinedOutput(); err != nil {
+			t.Errorf("js/test/calls.js: %v\n%s", err, out)
 		}
 	}}
 }

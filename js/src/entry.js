@@ -3,7 +3,9 @@
 import { ed25519 } from "@noble/curves/ed25519.js";
 import { bytesToNumberLE } from "@noble/curves/utils.js";
 import { sha512 } from "@noble/hashes/sha2.js";
+import { atMost } from "./arguments.js";
 import { fromBase64, hash, join, none, toBase64, view } from "./bytes.js";
+import { publicKeys } from "./pubfile.js";
 
 /** @typedef {import("./bytes.js").Part} Part */
 /** @typedef {{owner: string, writers: string[], anybody: boolean}} Policy with keys like "ssh-ed25519 AAAA..." */
@@ -36,21 +38,26 @@ export function parseKey(text) {
 }
 
 /**
- * @param {string} text a key as a .pub file has it, perhaps with a comment
+ * @param {unknown} given one key, as a .pub file or another form of pubfile.js has it
  * @throws {TypeError}
  */
-export function writerKey(text) {
-  const plain = String(text).trim().split(/\s+/, 2).join(" "), bytes = parseKey(plain);
-  if (!bytes) throw new TypeError('this is not an SSH public key like "ssh-ed25519 AAAA..."');
-  return { text: plain, bytes };
+export function writerKey(given) {
+  const plain = typeof given === "string" && parseKey(given);
+  if (plain) return { text: given, bytes: plain };
+  const [bytes, ...others] = publicKeys(given), text = keyText(bytes);
+  if (others.some((other) => keyText(other) !== text)) throw new TypeError("this has several keys, where one is needed");
+  return { text, bytes };
 }
 
 /**
- * @param {string} key like "ssh-ed25519 AAAA..."
+ * @param {string | Uint8Array | ArrayBuffer} key like "ssh-ed25519 AAAA..."
  * @returns {string} what ssh-keygen -l prints for it
  * @throws {TypeError}
  */
-export const fingerprint = (key) => "SHA256:" + toBase64(hash(strings(keyType, writerKey(key).bytes))).replace("=", "");
+export function fingerprint(key) {
+  atMost(arguments, 1);
+  return "SHA256:" + toBase64(hash(strings(keyType, writerKey(key).bytes))).replace("=", "");
+}
 
 /** @param {string} name */
 export const isName = (name) => name.length <= maxName && name.split("/").every((part) => /^[a-z0-9._@:+-]+$/.test(part) && part !== "." && part !== "..");

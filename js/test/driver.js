@@ -7,21 +7,30 @@ import { Client, Signer, verifyTopic, verifyValue } from "abad-proof";
 
 const bytes = (r) => Buffer.from(r.value, "base64");
 const signer = (r) => (r.signer === undefined ? Signer.parse(Signer.generate().export()) : Signer.parse(r.signer));
-const position = (text) => ({ block: Number(text.split(".")[0]), index: Number(text.split(".")[1]) });
+
+/** Returns the options of a request with these names, as JavaScript spells them. */
+function options(r, ...names) {
+  return Object.fromEntries(names.filter((name) => name in r).map((name) => [name.replace(/_(.)/, (_, letter) => letter.toUpperCase()), r[name]]));
+}
+
+const range = ["from", "to", "since", "until"], named = (r) => r.id ?? { position: r.position };
 
 const ops = {
   status: (r, c) => c.status(),
-  submit: (r, c) => c.submit(bytes(r), { id: r.id }),
-  get: (r, c) => c.get(r.id ?? position(r.position), r),
-  log: (r, c) => c.log(r),
-  prove: (r, c) => c.prove(r.id),
+  submit: (r, c) => c.submit(bytes(r), options(r, "id")),
+  get: (r, c) => c.get(named(r), options(r, "fresh")),
+  log: (r, c) => c.log(options(r, "from", "follow", "fresh")),
+  prove: (r, c) => c.prove(named(r)),
   verify: (r) => verifyValue(r.key, r.proof),
-  append: (r, c) => c.topic(r.topic).append(bytes(r), signer(r), { ifCount: r.if_count }),
-  set_writers: (r, c) => c.topic(r.topic).setWriters(r.writers, signer(r)),
-  entries: (r, c) => c.topic(r.topic).entries(r),
-  last: (r, c) => c.topic(r.topic).last(r),
-  prove_topic: (r, c) => c.topic(r.topic).prove(),
-  verify_topic: (r) => verifyTopic(r.key, r.proof),
+  append: (r, c) => c.topic(r.topic).append(bytes(r), signer(r), options(r, "if_count", "id")),
+  set_writers: (r, c) => c.topic(r.topic).setWriters(r.writers, signer(r), options(r, "owner", "if_version", "id")),
+  transfer: (r, c) => c.topic(r.topic).transfer(r.owner, signer(r), options(r, "if_version", "id")),
+  policy: (r, c) => c.topic(r.topic).policy(options(r, "fresh")),
+  entries: (r, c) => c.topic(r.topic).entries(options(r, ...range, "last", "offset", "writer", "changes", "follow", "fresh")),
+  last: (r, c) => c.topic(r.topic).last(options(r, "fresh")),
+  topics: (r, c) => c.topics(r.prefix, options(r, "fresh")),
+  prove_topic: (r, c) => c.topic(r.topic).prove(options(r, ...range, "fresh")),
+  verify_topic: (r) => verifyTopic(r.key, r.proof, options(r, ...range)),
 };
 
 const clients = new Map();

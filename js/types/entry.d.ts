@@ -5,13 +5,19 @@
  */
 export function parseKey(text: string): Uint8Array | null;
 /**
- * @param {string} text a key as a .pub file has it, perhaps with a comment
+ * @param {unknown} given one key, as a .pub file or another form of pubfile.js has it
  * @throws {TypeError}
  */
-export function writerKey(text: string): {
+export function writerKey(given: unknown): {
     text: string;
     bytes: Uint8Array<ArrayBufferLike>;
 };
+/**
+ * @param {string | Uint8Array | ArrayBuffer} key like "ssh-ed25519 AAAA..."
+ * @returns {string} what ssh-keygen -l prints for it
+ * @throws {TypeError}
+ */
+export function fingerprint(key: string | Uint8Array | ArrayBuffer, ...args: any[]): string;
 /**
  * @param {string} header with its empty line
  * @returns {{cluster: string, topic: string, change: boolean, ifCount: number | null} | null} null if it is malformed. The caller checks the name
@@ -33,7 +39,6 @@ export function strings(...parts: Part[]): Uint8Array<ArrayBufferLike>;
 export function keyText(key: Uint8Array): string;
 /** The key of 32 zeros, which stands for none. */
 export const noKey: string;
-export function fingerprint(key: string): string;
 export function isName(name: string): boolean;
 export function policyText(policy: Policy | null): string;
 export function isPolicy({ owner, writers, anybody }: Policy): boolean;

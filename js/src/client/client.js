@@ -1,15 +1,20 @@
 // The client of a cluster. Its rules are those of docs/api.md.
 
+import { atMost, nullable, readFlag, readOptions, readSignal } from "../arguments.js";
 import { trustedKey } from "../bls.js";
 import { hash, same, toHex } from "../bytes.js";
+import { isName } from "../entry.js";
 import { need } from "../error.js";
 import { parseValue, Shut } from "../seal.js";
+import { textOf } from "../text.js";
 import { verifyValue } from "../value.js";
-import { isExposed, parseCluster, urlOf } from "./cluster.js";
+import { clusterKey, isExposed, parseCluster, tokenOf, urlOf } from "./cluster.js";
 import { Failure, hasStatus, isDenial, malformed, Refused, Unknown } from "./errors.js";
+import { Floor } from "./floor.js";
 import { bytesOf, connectByFetch, decoded } from "./http.js";
 import { idOf, newID } from "./ids.js";
 import { decodeEntry, maxPage, positionOf, readLog, textOfPosition } from "./log.js";
+import { listTopics } from "./names.js";
 import { Nodes } from "./nodes.js";
 import { Topic } from "./topic.js";
 
@@ -24,12 +29,12 @@ const maxProof = 40 << 20, maxReceipt = 4 << 10;
  * @typedef {{fresh?: boolean, signal?: AbortSignal}} Read with fresh it is linearizable
  *
  * @typedef {object} Options
- * @property {string | Uint8Array} [cluster] the text of cluster.toml, which has the addresses and all keys
+ * @property {string | Uint8Array | ArrayBuffer} [cluster] the text of cluster.toml, which has the addresses and all keys
  * @property {string[]} [urls] in place of its addresses
- * @property {string} [key] the cluster's public key in hexadecimal, in place of its key
+ * @property {string | Uint8Array} [key] the cluster's public key in hexadecimal or in another cluster.toml, in place of its key
  * @property {string} [token]
  * @property {number} [timeout] milliseconds for one call, or one page of an iterator; 60,000 by default
- * @property {string} [ca] further certificates to trust, in PEM; only in Node.js
+ * @property {string | Uint8Array} [ca] further certificates to trust, in PEM; only in Node.js
  */
 
 /** @type {(m: import("../members.js").Members) => Receipt} */
@@ -45,55 +50,88 @@ function sealedID(value) {
   }
 }
 
+/** @param {unknown} what an id, or an object with a position */
+const nameOf = (what) => (typeof what === "object" && what !== null ? { at: textOfPosition(positionOf(what)) } : { id: idOf(what) });
+
+const reads = { fresh: readFlag, signal: readSignal };
+
+/** @type {Record<keyof Options, import("../arguments.js").Reader>} */
+const clientOptions = {
+  cluster: (file) => file,
+  urls: nullable((urls) => {
+    if (!Array.isArray(urls)) throw new TypeError("urls is an array of addresses");
+    return Array.from(urls, urlOf);
+  }),
+  key: nullable(clusterKey),
+  token: nullable(tokenOf),
+  timeout(timeout) {
+    if (typeof timeout !== "number" || !(timeout > 0)) throw new TypeError("timeout is a positive number of milliseconds");
+    return timeout;
+  },
+  ca(ca) {
+    if (ca && !/-----BEGIN [A-Z0-9 ]*CERTIFICATE-----/.test(textOf(ca, "ca"))) throw new TypeError("ca has no certificate in PEM: pass the content of the file");
+    return ca ? textOf(ca, "ca") : undefined;
+  },
+};
+
 export class Client {
   #nodes;
+  #floor;
 
   /**
    * @param {Options} options
    * @param {import("./http.js").Connect} [connect]
    * @throws {TypeError}
    */
-  constructor({ cluster, urls, key, token, timeout = 60_000 }, connect = connectByFetch) {
+  constructor(options, connect = connectByFetch) {
+    atMost(arguments, 2);
+    if (typeof connect !== "function") throw new TypeError("too many arguments: all options are in one object");
+    const { cluster, urls, key: given, token, timeout = 60_000, ca } = readOptions(options, clientOptions);
+    if (ca && connect === connectByFetch) throw new TypeError("ca works only in Node.js: a browser has its own certificates");
     const file = cluster === undefined ? undefined : parseCluster(cluster);
-    const addresses = urls?.map(urlOf).map((url) => file?.addresses.find((address) => address.url === url) ?? { url }) ?? file?.addresses;
+    const addresses = urls?.map((url) => file?.addresses.find((address) => address.url === url) ?? { url }) ?? file?.addresses;
     if (!addresses?.length) throw new TypeError("a client needs urls, or a cluster.toml whose nodes have an api");
-    if (!/^[!-~]*$/.test((token = token?.trim() ?? ""))) throw new TypeError("the token has spaces, or characters that are not printable ASCII");
     if (token && addresses.some(({ url }) => isExposed(url))) throw new TypeError("a token requires https: over http, anyone on the network path could read it");
-    if (!(timeout > 0)) throw new TypeError("timeout is a positive number of milliseconds");
-    key ??= file?.key;
+    const key = /** @type {string | undefined} */ (given) ?? file?.key;
     /** The cluster's public key, if it was given. */
     this.key = key === undefined ? undefined : trustedKey(key).hex;
     this.#nodes = new Nodes(addresses, connect, { ...file, key: this.key, token, timeout });
+    this.#floor = new Floor(this.#nodes);
   }
 
   /**
    * Returns the status of one node, as GET /v1/status has it.
-   * @param {{signal?: AbortSignal}} [options]
+   * @param {Read} [options]
    * @returns {Promise<{cluster: string, height: number, ready: boolean} & Record<string, any>>}
    */
-  status(options = {}) {
-    const nodes = this.#nodes, call = nodes.call(options);
-    return nodes.tour(call, async (node) => (await nodes.status(node, call)).document);
+  async status(options = {}) {
+    atMost(arguments, 1);
+    const { fresh, signal } = readOptions(options, reads), nodes = this.#nodes, call = nodes.call({ signal });
+    return nodes.tour(call, async (node) => (await nodes.status(node, call, fresh)).document);
   }
 
   /**
    * Returns an id for a value that is submitted soon. Store it first if a retry must survive a crash.
    * @param {{signal?: AbortSignal}} [options]
    */
-  newId(options = {}) {
-    return this.#nodes.tour(this.#nodes.call(options), async (_, heard) => newID(heard, this.#nodes.liars), { surveyed: true });
+  async newId(options = {}) {
+    atMost(arguments, 1);
+    const call = this.#nodes.call(readOptions(options, { signal: readSignal }));
+    return this.#nodes.tour(call, async (_, heard) => newID(heard, this.#nodes.liars), { surveyed: true });
   }
 
   /**
    * Puts a value into the log once, and waits until it is there.
-   * @param {string | Uint8Array} value
+   * @param {string | Uint8Array | ArrayBuffer} value
    * @param {{id?: string, signal?: AbortSignal}} [options]
    * @returns {Promise<Receipt>} the word of one node
    * @throws {Refused | Unknown}
    */
-  async submit(value, { id: given, signal } = {}) {
+  async submit(value, options = {}) {
+    atMost(arguments, 2);
+    const { id: given, signal } = readOptions(options, { id: idOf, signal: readSignal });
     const nodes = this.#nodes, call = nodes.call({ signal }), body = bytesOf(value), /** @type {Set<Node>} */ denying = new Set();
-    let id = given === undefined ? (sealedID(body) ?? "") : idOf(given);
+    let id = given ?? sealedID(body) ?? "";
 
     /** @type {(node: Node, more?: Record<string, string>) => Promise<Receipt>} */
     const send = async (node, more) => {
@@ -164,34 +202,36 @@ export class Client {
 
   /**
    * Returns the first value with an id or the one at a position, or null. With a key it is proved.
-   * @param {string | Position} what
+   * @param {string | Position | {position: string}} what
    * @param {Read} [options]
    * @returns {Promise<Receipt & {value: Uint8Array} & Partial<import("../value.js").Proved> | null>}
    */
   async get(what, options = {}) {
-    return (await this.#find(what, this.key, this.#nodes.call(options), options.fresh))?.entry ?? null;
+    atMost(arguments, 2);
+    const { fresh, signal } = readOptions(options, reads);
+    return (await this.#find(nameOf(what), this.key, this.#nodes.call({ signal }), fresh))?.entry ?? null;
   }
 
   /**
    * Returns the checked proof of a value for verifyValue, or null if the log does not have it.
-   * @param {string | Position} what
+   * @param {string | Position | {position: string}} what
    * @param {Read} [options]
    * @returns {Promise<unknown>}
    */
   async prove(what, options = {}) {
-    const call = this.#nodes.call(options);
-    return (await this.#find(what, await this.#nodes.confirmedKey(call), call, options.fresh))?.document ?? null;
+    atMost(arguments, 2);
+    const { fresh, signal } = readOptions(options, reads), name = nameOf(what), call = this.#nodes.call({ signal });
+    return (await this.#find(name, await this.#nodes.confirmedKey(call), call, fresh))?.document ?? null;
   }
 
   /**
-   * @param {string | Position} what
+   * @param {{at?: string, id?: string}} name
    * @param {string | undefined} key
    * @param {Call} call
    * @param {boolean} [fresh]
    */
-  #find(what, key, call, fresh) {
-    const nodes = this.#nodes, at = typeof what === "object" && what !== null && textOfPosition(positionOf(what)), id = at ? "" : idOf(what);
-    const path = at ? `/v1/log/${at}/proof` : `/v1/values/${id}/proof`;
+  #find({ at, id }, key, call, fresh) {
+    const nodes = this.#nodes, path = at ? `/v1/log/${at}/proof` : `/v1/values/${id}/proof`;
 
     /** @param {Promise<unknown>} answer */
     const check = (answer) => answer.then((document) => {
@@ -216,12 +256,25 @@ export class Client {
    * Iterates over the log. With follow it waits for new values, and reconnects without a gap or a repeat.
    * @param {Read & {from?: Position | string | number, follow?: boolean}} [options]
    */
-  log(options = {}) {
-    return readLog(this.#nodes, options);
+  async *log(options = {}) {
+    atMost(arguments, 1);
+    yield* readLog(this.#nodes, readOptions(options, { from: positionOf, follow: readFlag, ...reads }));
   }
 
   /** @param {string} name */
   topic(name) {
-    return new Topic(this.#nodes, name);
+    atMost(arguments, 1);
+    return new Topic(this.#nodes, this.#floor, name);
+  }
+
+  /**
+   * Iterates over the topics whose names begin with a prefix, in the order of their names. Each page is the word of one node.
+   * @param {string} [prefix]
+   * @param {Read} [options]
+   */
+  async *topics(prefix = "", options = {}) {
+    atMost(arguments, 2);
+    if (typeof prefix !== "string" || !(isName(prefix) || isName(prefix + "a"))) throw new TypeError("the prefix is not the beginning of a topic's name");
+    yield* listTopics(this.#nodes, this.#floor, prefix, readOptions(options, reads));
   }
 }

@@ -1,10 +1,12 @@
 // The addresses and keys of a cluster, from cluster.toml or from the caller.
 
 import { parse } from "smol-toml";
+import { hasPrivateKey, textOf } from "../text.js";
 
 /** @typedef {import("./http.js").Address} Address */
 
-const maxFile = 1 << 20;
+/** Errors name addresses, so none may be a list of them, or 32 secret bytes in base64 or hexadecimal. */
+const noAddress = /^[\w+/=-]{43,}$|^([a-z]+:\/\/)?[^/]*[\s,]/i;
 
 /** @param {URL} url */
 const isLoopback = ({ hostname }) => /^(localhost|127(\.\d+){3}|\[::1\]|\[::ffff:7f..:\w+\])$/.test(hostname);
@@ -17,7 +19,7 @@ export const isExposed = (url) => url.startsWith("http:") && !isLoopback(new URL
  * @returns {string} one spelling for each address, so that no node is counted twice
  */
 export function urlOf(api) {
-  const text = String(api).trim(), bare = !text.includes("://");
+  const text = typeof api === "string" || api instanceof URL ? String(api).trim() : "", bare = !text.includes("://");
   let url;
   try {
     url = new URL(bare ? "https://" + text : text);
@@ -25,7 +27,7 @@ export function urlOf(api) {
   } catch {
     url = null;
   }
-  if (!url || !/^https?:$/.test(url.protocol) || url.username || url.password || url.search || url.hash) {
+  if (!url || noAddress.test(text) || hasPrivateKey(text) || !/^https?:$/.test(url.protocol) || url.username || url.password || url.search || url.hash) {
     throw new TypeError("the address of a node is host:port, or an http or https URL without a user or a query");
   }
   return url.origin + url.pathname.replace(/\/+$/, "");
@@ -42,23 +44,14 @@ function hex(text, digits, name) {
 }
 
 /**
- * @param {string | Uint8Array} file
- * @returns {string} without a byte order mark
- */
-export function textOf(file) {
-  if (typeof file === "string") return file.replace(/^\uFEFF/, "");
-  return new TextDecoder(file[0] === 0xff ? "utf-16le" : file[0] === 0xfe ? "utf-16be" : "utf-8").decode(file);
-}
-
-/**
- * @param {string | Uint8Array} file
+ * @param {unknown} file its text or bytes
  * @returns {{id: string, key: string, size: number, addresses: Address[]}}
  */
 export function parseCluster(file) {
-  if (file.length > maxFile) throw new TypeError("cluster.toml is too large");
+  const text = textOf(file, "cluster.toml");
   let /** @type {any} */ toml;
   try {
-    toml = parse(textOf(file));
+    toml = parse(text);
   } catch (error) {
     // Only the first line: the others quote the file, which may be a secret one by mistake.
     throw new TypeError(`cluster is not the text of a cluster.toml: ${/** @type {Error} */ (error).message.split("\n")[0]}`);
@@ -68,4 +61,21 @@ export function parseCluster(file) {
     id: hex(toml.cluster, 64, "cluster"), key: hex(toml.group?.commitments?.[0], 192, "the first of group.commitments"), size: nodes.length,
     addresses: nodes.filter((node) => node.api).map((node) => ({ url: urlOf(node.api), key: hex(node.new_key || node.key, 64, "a node's key") })),
   };
+}
+
+/**
+ * @param {unknown} given the cluster's key in hexadecimal, or cluster.toml, as the command's --key takes them
+ * @returns {string}
+ */
+export function clusterKey(given) {
+  const text = textOf(given, "key");
+  return /^\s*cluster\s*=/m.test(text) ? parseCluster(text).key : text;
+}
+
+/** @param {unknown} given */
+export function tokenOf(given) {
+  const token = textOf(given, "the token").trim();
+  if (hasPrivateKey(token)) throw new TypeError("the token is a private key");
+  if (!/^[!-~]*$/.test(token)) throw new TypeError("the token has spaces, or characters that are not printable ASCII");
+  return token;
 }

@@ -12,7 +12,7 @@ export class Refused extends Error {
     super(message);
     /** That of HTTP, or 0 if no node was reached. */
     this.status = status;
-    /** One of docs/api.md, or "unreachable". */
+    /** One of docs/api.md, or else "unreachable", "proxy" or "other_log". */
     this.code = code;
     /** With the code "pruned": the block with which the log continues. */
     this.first = first;
@@ -22,6 +22,9 @@ export class Refused extends Error {
 /** Unknown says that a write may be in the log. Repeat it with this id to find out. */
 export class Unknown extends Error {
   name = "Unknown";
+
+  /** @type {number | undefined} For a change of policy: the version that it replaces, which a repeat must name. */
+  ifVersion;
 
   /**
    * @param {string} id
@@ -33,7 +36,7 @@ export class Unknown extends Error {
     this.id = id;
     /** That of the nodes' error, or 0 if they have reported none. */
     this.status = status;
-    /** One of docs/api.md, or empty. */
+    /** One of docs/api.md, "proxy", or empty. */
     this.code = code;
   }
 }
@@ -44,6 +47,12 @@ export class Unavailable extends Error {
 }
 
 const passingStatuses = [408, 425, 429, 502, 503, 504, 507];
+
+/** @type {Record<number, string>} */
+const proxyReasons = {
+  401: "it wants credentials of its own", 403: "it forbids the request", 407: "it wants credentials of its own", 413: "the request is too large for it",
+  429: "too many requests", 502: "it has no answer from the node", 503: "it is busy, or the node is down", 504: "it has stopped waiting for the node",
+};
 
 /** Failure is that of one request to one node. Callers never see it. */
 export class Failure extends Error {
@@ -66,15 +75,29 @@ export class Failure extends Error {
 
   /** The node says that it has done nothing. */
   get refusal() {
-    return (this.status >= 300 && this.status < 500 && (!this.passing || this.status === 429)) || this.status === 501;
+    return (this.status >= 300 && this.status < 500 && (!this.passing || this.status === 429)) || (this.status === 501 && this.code !== "proxy");
   }
 }
 
 /** @param {string} what */
 export const malformed = (what) => new Failure(`its answer is not valid: ${what}`, { passing: false });
 
-/** @type {(error: unknown, status: number) => error is Failure} */
-export const hasStatus = (error, status) => error instanceof Failure && error.status === status;
+/**
+ * Is the failure for an answer that no node has written. That is not repeated, since it can quote the request.
+ * @param {number} status
+ * @param {number} [retryAt]
+ */
+export function byProxy(status, retryAt) {
+  const passing = passingStatuses.includes(status) || (status >= 500 && status !== 501 && status !== 505);
+  const what = status < 300 ? "a web page" : `HTTP status ${status}${proxyReasons[status] ? ` (${proxyReasons[status]})` : ""}`;
+  return new Failure(`a proxy or another service answers in place of the node, with ${what}`, { status: status < 300 ? 0 : status, code: "proxy", retryAt, passing });
+}
+
+/**
+ * Reports whether the node itself has answered with this status.
+ * @type {(error: unknown, status: number) => error is Failure}
+ */
+export const hasStatus = (error, status) => error instanceof Failure && error.status === status && error.code !== "proxy";
 
 /**
  * Reports whether a node denies having something, and does not just lack the route or a certificate.

@@ -3,7 +3,9 @@
 import { join } from "../bytes.js";
 import { ProofError } from "../error.js";
 import { Members } from "../members.js";
-import { Failure, malformed } from "./errors.js";
+import { asBytes } from "../text.js";
+import { byProxy, Failure, malformed } from "./errors.js";
+import { hold } from "./holds.js";
 
 /**
  * @typedef {{url: string, key?: string}} Address key is the member's, in hexadecimal
@@ -12,9 +14,10 @@ import { Failure, malformed } from "./errors.js";
  *
  * @typedef {object} Link
  * @property {(path: string, request: Request) => Promise<Response>} send follows no redirect. Its error has `unsent` if nothing was
- *   written, and `untrusted` if the reason is a certificate
+ *   written, `untrusted` if the reason is a certificate, and `lasting` if another attempt would fail too
  * @property {() => void} [leave] prefers another IP address of the name from now on
  * @property {() => boolean} [hasChoice] reports whether the name may have another IP address
+ * @property {() => Promise<(() => void) | null>} [hold] asks whether a request may wait at the node. It returns what to call afterward, or null
  *
  * @typedef {(address: Address) => Link} Connect
  */
@@ -29,8 +32,12 @@ export const now = () => performance.now();
 
 /** @type {Connect} */
 export const connectByFetch = ({ url }) => ({
+  hold: () => hold(url),
   async send(path, { headers, body, signal }) {
-    const response = await fetch(url + path, { method: body ? "POST" : "GET", headers, body: /** @type {BodyInit} */ (body), signal, redirect: "error", cache: "no-store" });
+    const sending = fetch(url + path, { method: body ? "POST" : "GET", headers, body: /** @type {BodyInit} */ (body), signal, redirect: "error", cache: "no-store" });
+    const response = await sending.catch((error) => {
+      throw new Error(`${error.message} (a browser does not say why: the node is down or does not allow this origin, or a proxy refuses)`);
+    });
     const reader = response.body?.getReader();
     return { status: response.status, header: (name) => response.headers.get(name) ?? "", read: async () => (await reader?.read())?.value };
   },
@@ -47,7 +54,8 @@ export class Call {
    * @param {AbortSignal} [signal]
    */
   constructor(ms, signal) {
-    this.deadline = now() + ms;
+    this.began = now();
+    this.deadline = this.began + ms;
     this.signal = signal;
   }
 
@@ -122,8 +130,8 @@ export class Exchange {
     try {
       got = await this.#call.wait(this.#patience, promise);
     } catch (error) {
-      const { message, unsent, untrusted } = /** @type {Error & {unsent?: boolean, untrusted?: boolean}} */ (error);
-      throw new Failure(this.#printable(untrusted ? `its certificate is not trusted: ${message}` : message), { unsent, passing: !untrusted });
+      const { message, unsent, lasting, untrusted } = /** @type {Error & {unsent?: boolean, lasting?: boolean, untrusted?: boolean}} */ (error);
+      throw new Failure(this.#printable(untrusted ? `its certificate is not trusted: ${message}` : message), { unsent, passing: !lasting && !untrusted });
     }
     if (!got) throw new Failure("it does not answer in time", { code: "silent" });
     this.#patience -= now() - began;
@@ -140,15 +148,20 @@ export class Exchange {
    * @param {Link} link
    * @param {string} path
    * @param {Omit<Request, "signal">} request
+   * @param {boolean} coded the node is known to give each error a code
    * @returns {Promise<Response>} one of success
    */
-  async open(link, path, request) {
+  async open(link, path, request, coded) {
     this.#token = request.headers.Authorization?.slice("Bearer ".length) ?? "";
     this.#patience += (request.body?.length ?? 0) / slowRequest;
     const response = (this.#response = await this.#await(link.send(path, { ...request, signal: this.#abort.signal })));
-    if (response.status === 200 || response.status === 202) return response;
+    if (response.status === 200 || response.status === 202) {
+      if (/^text\/html/i.test(response.header("content-type"))) throw byProxy(response.status);
+      return response;
+    }
     const after = response.header("retry-after"), wait = /^\d+$/.test(after) ? 1000 * Number(after) : Date.parse(after) - Date.now();
-    throw this.failure(response.status, await this.json(maxError).catch(() => null), now() + (wait || 0));
+    const document = await this.json(maxError).catch(() => null), retryAt = now() + (wait || 0);
+    throw isOfNode(document, coded) ? this.failure(response.status, document, retryAt) : byProxy(response.status, retryAt);
   }
 
   /**
@@ -211,6 +224,19 @@ export class Exchange {
   }
 }
 
+/** All that an error of the first releases can have, which send no code. */
+const errorMembers = ["error", "hint", "height", "first", "request_id"];
+
+/**
+ * Tells a node's error from a proxy's, which can be JSON too.
+ * @type {(document: any, coded: boolean) => boolean}
+ */
+function isOfNode(document, coded) {
+  if (typeof document?.error !== "string") return false;
+  if (document.code !== undefined) return typeof document.code === "string" && /^[a-z][a-z0-9_]*$/.test(document.code);
+  return !coded && Object.keys(document).every((name) => errorMembers.includes(name));
+}
+
 /**
  * @param {string} text
  * @returns {any}
@@ -243,7 +269,8 @@ export function decoded(document, decode) {
  * @returns {Uint8Array} a copy, which the caller cannot change between attempts
  */
 export function bytesOf(value) {
-  if (typeof value !== "string" && !(value instanceof Uint8Array)) throw new TypeError("a value is a string or a Uint8Array");
-  if (value.length === 0) throw new TypeError("a value has at least one byte");
-  return join(value);
+  const content = typeof value === "string" ? value : asBytes(value);
+  if (content === null) throw new TypeError("a value is a string, a Uint8Array or an ArrayBuffer");
+  if (content.length === 0) throw new TypeError("a value has at least one byte");
+  return join(content);
 }

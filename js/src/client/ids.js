@@ -1,6 +1,7 @@
 // The ids of values: docs/api.md, "Value ids".
 
 import { hash, toHex, uint64 } from "../bytes.js";
+import { hasPrivateKey } from "../text.js";
 import { now } from "./http.js";
 import { heightSlack } from "./nodes.js";
 
@@ -24,6 +25,7 @@ function uuid(bytes, version) {
 export function idOf(given) {
   const key = typeof given === "string" ? given.replace(/^"(.*)"$/, "$1") : "";
   if (!/^[ -~]{1,128}$/.test(key)) throw new TypeError("an id has 1 to 128 printable ASCII characters");
+  if (hasPrivateKey(key)) throw new TypeError("the id is a private key");
   if (/^([0-9a-f]{32}|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12})$/i.test(key)) return key.replaceAll("-", "").toLowerCase();
   return uuid(hash("abad/key/v1", key), 8);
 }

@@ -3,7 +3,8 @@
 import { hash, none, toHex } from "../bytes.js";
 import { Members } from "../members.js";
 import { Failure, hasStatus, isDenial, malformed } from "./errors.js";
-import { decoded, Exchange } from "./http.js";
+import { pollTime } from "./holds.js";
+import { decoded, Exchange, now } from "./http.js";
 import { groups, turn } from "./nodes.js";
 
 /** A page has about 4 MiB of values and one more, and an event one value. That can have 8 MiB, and is in base64. */
@@ -34,12 +35,15 @@ const maxRepeat = 16 << 10;
 export const textOfPosition = ({ block, index }) => `${block}.${index}`;
 
 /**
- * @param {Position | string | number} given like "12.3", or a block
+ * @param {unknown} given like "12.3", a block, or an object with block and index or with such a position
  * @returns {Position}
  */
 export function positionOf(given) {
-  const [, block, index = 0] = /^(\d{1,15})(?:\.(\d{1,15}))?$/.exec(typeof given === "object" ? textOfPosition(given) : String(given)) ?? [];
-  if (!block) throw new TypeError('a position is like "12.3", 12 or {block: 12, index: 3}');
+  const named = Object(given), text = typeof given !== "object" ? given : named.block === undefined ? named.position : textOfPosition(named);
+  // As a number, 12.10 is 12.1.
+  const exact = typeof text === "string" || typeof text === "bigint" || Number.isInteger(text);
+  const [, block, index = 0] = (exact && /^(\d{1,15})(?:\.(\d{1,15}))?$/.exec(String(text).trim())) || [];
+  if (!block) throw new TypeError('a position is like "12.3", 12, {block: 12, index: 3} or {position: "12.3"}');
   return { block: Number(block), index: Number(index) };
 }
 
@@ -120,6 +124,39 @@ export async function* readLog(nodes, { from = 1, follow = false, fresh = false,
 }
 
 /**
+ * Returns the values of one node from a position on, until it has none for a while.
+ * @typedef {(nodes: Nodes, node: Node, call: Call, from: Position, quiet: number) => AsyncGenerator<LogEntry, void>} Source
+ */
+
+/** @type {Source} */
+async function* streamed(nodes, node, call, from, quiet) {
+  const exchange = new Exchange(call, quiet);
+  try {
+    await nodes.open(node, exchange, `/v1/log/stream?from=${textOfPosition(from)}&records=true`);
+    for await (const { name, data } of exchange.events(maxEvent)) {
+      if (name === "gap") throw exchange.failure(410, data);
+      const entry = decoded(data, decodeEntry);
+      exchange.renew();
+      yield entry;
+    }
+  } finally {
+    exchange.close();
+  }
+}
+
+/** @type {Source} */
+async function* polled(nodes, node, call, from, quiet) {
+  for (let until = now() + quiet; now() < until && call.left > 0; ) {
+    const { entries, next, end } = await page(nodes, node, call, from, false);
+    yield* entries;
+    if (entries.length > 0) until = now() + quiet;
+    from = next;
+    if (end) await call.wait(pollTime);
+  }
+  throw new Failure("it has nothing new", { code: "silent" });
+}
+
+/**
  * Moves on from a node that has no value for a turn, so none can withhold one for longer.
  * @param {Nodes} nodes
  * @param {Call} call
@@ -136,12 +173,9 @@ async function* stream(nodes, call, next, last) {
    * @returns {AsyncGenerator<LogEntry, never>}
    */
   async function* connection(node, known) {
-    const exchange = new Exchange(call, quiet);
+    const release = await nodes.hold(node);
     try {
-      await exchange.open(node.link, `/v1/log/stream?from=${textOfPosition(known ?? next)}&records=true`, { headers: nodes.headers() });
-      for await (const { name, data } of exchange.events(maxEvent)) {
-        if (name === "gap") throw exchange.failure(410, data);
-        const entry = decoded(data, decodeEntry);
+      for await (const entry of (release ? streamed : polled)(nodes, node, call, known ?? next, quiet)) {
         if (known) {
           if (compare(entry, known) !== 0 || entry.id !== known.id) {
             throw new Failure(`its log is not the one that was read up to ${textOfPosition(known)}`, { status: 412, code: "other_log" });
@@ -150,17 +184,16 @@ async function* stream(nodes, call, next, last) {
           continue;
         }
         [next, last] = [step(next, entry), { ...entry }];
-        exchange.renew();
         yield entry;
       }
       throw new Failure("the stream has ended");
     } catch (error) {
       idle = !known && error instanceof Failure && error.code === "silent";
-      if (known && hasStatus(error, 410)) return yield* connection(node); // that block has gone, but perhaps not the next
-      throw isDenial(error) && last ? new Failure("it is behind") : error;
+      if (!known || !hasStatus(error, 410)) throw isDenial(error) && last ? new Failure("it is behind") : error;
     } finally {
-      exchange.close();
+      release?.();
     }
+    return yield* connection(node); // that block has gone, but perhaps not the next
   }
 
   for (;;) {

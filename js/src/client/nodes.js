@@ -3,6 +3,7 @@
 import { toHex } from "../bytes.js";
 import { ProofError } from "../error.js";
 import { verifyEras } from "../keys.js";
+import { Members } from "../members.js";
 import { Failure, Refused, Unavailable, Unknown } from "./errors.js";
 import { Call, decoded, Exchange, now } from "./http.js";
 
@@ -21,17 +22,29 @@ const maxStatus = 1 << 20, maxEras = 8 << 20;
 const topicRules = 3;
 const minPause = 50, maxPause = 2000;
 
-/** @param {import("../members.js").Members} m */
+/**
+ * Returns the height up to which a node can prove its topics. Only a member that is well can get a newer signature than it has.
+ * @param {Members} m its status
+ */
+function provable(m) {
+  const topics = new Members(m.any("topics") ?? {});
+  return m.any("node") !== -1 && m.flag("ready") && !topics.string("trouble") ? m.integer("height") : topics.integer("signed");
+}
+
+/** @param {Members} m */
 const decodeStatus = (m) => ({
   cluster: toHex(m.hex("cluster", 32)), size: m.integer("nodes"), ready: m.flag("ready"), height: m.integer("height"), behind: m.integer("behind"),
   rules: m.integer("rules"), idTime: m.integer("id_time"), maxValue: m.integer("max_value"),
+  era: m.integer("era"), ended: m.array("ended").map((tip) => (typeof tip === "string" ? parseInt(tip, 10) : NaN)), provable: provable(m),
 });
 
 /**
+ * @typedef {ReturnType<typeof decodeStatus>} Status ended has the last height of each earlier era
+ *
  * @typedef {object} Node
  * @property {string} url
  * @property {import("./http.js").Link} link
- * @property {ReturnType<typeof decodeStatus>} [status] the last one
+ * @property {Status} [status] the last one
  * @property {boolean} [follower]
  * @property {Failure} [failure] of the last request for it
  * @property {number} came when that request ended
@@ -75,6 +88,8 @@ const reasons = (failures) =>
 
 /** @param {Iterable<Failure | ProofError>} failures */
 const commonestRefusal = (failures) => groups([...failures].filter((f) => f instanceof Failure).filter((f) => f.refusal), (f) => f.status)[0] ?? [];
+
+const otherCluster = () => new Failure("it belongs to another cluster", { status: 412, code: "other_cluster", unsent: true });
 
 export class Nodes {
   /** @type {Node[]} */
@@ -128,9 +143,25 @@ export class Nodes {
     return Math.ceil(this.several ? Math.min(turn, Math.max(call.left / 4, 400)) : Math.min(2 * turn, call.left));
   }
 
-  /** @param {Record<string, string>} [more] */
-  headers(more) {
-    return { ...this.#headers, ...(this.id && { "Abad-Cluster": this.id }), ...more };
+  /**
+   * Sends a request, and returns once its answer begins.
+   * @param {Node} node
+   * @param {Exchange} exchange
+   * @param {string} path
+   * @param {{body?: Uint8Array, headers?: Record<string, string>}} [request]
+   */
+  open(node, exchange, path, { body, headers } = {}) {
+    headers = { ...this.#headers, ...(this.id && { "Abad-Cluster": this.id }), ...headers };
+    return exchange.open(node.link, path, { body, headers }, (node.status?.rules ?? 0) >= topicRules);
+  }
+
+  /**
+   * Asks whether a request may wait at a node.
+   * @param {Node} node
+   * @returns {Promise<(() => void) | null>} what to call afterward, or null if the reader must poll
+   */
+  async hold({ link }) {
+    return link.hold ? link.hold() : () => {};
   }
 
   /**
@@ -143,7 +174,7 @@ export class Nodes {
   async request(node, call, path, most, { body, headers, wait = 0 } = {}) {
     const exchange = new Exchange(call, wait + this.patience(call) + (path.includes("fresh=true") ? freshGrace : 0));
     try {
-      const { status } = await exchange.open(node.link, path, { body, headers: this.headers(headers) });
+      const { status } = await this.open(node, exchange, path, { body, headers });
       const document = await exchange.json(most);
       if (status === 202) throw new Failure("it is not in a block yet");
       return document;
@@ -152,12 +183,21 @@ export class Nodes {
     }
   }
 
-  /** @type {(node: Node, call: Call, fresh?: boolean) => Promise<{document: any, status: ReturnType<typeof decodeStatus>}>} */
+  /** @type {(node: Node, call: Call, fresh?: boolean) => Promise<{document: any, status: Status}>} */
   status = async (node, call, fresh) => {
     const document = await this.request(node, call, "/v1/status" + (fresh ? "?fresh=true" : ""), maxStatus), status = decoded(document, decodeStatus);
     if (status.size === 0) throw new Failure("it is not a node of abad", { passing: false });
+    if (this.#isForeign(status)) throw otherCluster();
     return { document, status };
   };
+
+  /**
+   * The first releases ignore the header that names the cluster, so only their status tells.
+   * @param {Status} [status]
+   */
+  #isForeign(status) {
+    return this.id !== undefined && status !== undefined && status.cluster !== this.id;
+  }
 
   /** @param {Node} node */
   async #report(node) {
@@ -175,10 +215,11 @@ export class Nodes {
   /**
    * Has recent statuses of enough nodes, as far as they answer. All calls share the requests.
    * @param {Call} call
+   * @param {number} [since] no status may have come before this
    */
-  async survey(call) {
-    const began = now(), limit = began + this.patience(call), recent = (/** @type {Node} */ node) => node.came > began - reportAge;
-    for (const node of this.all.filter((node) => node.came < began - reportAge / 2)) {
+  async survey(call, since = -Infinity) {
+    const began = now(), limit = began + this.patience(call), recent = (/** @type {Node} */ node) => node.came > began - reportAge && node.came >= since;
+    for (const node of this.all.filter((node) => node.came < Math.max(since, began - reportAge / 2))) {
       // Nobody waits for an early one, so it lets the caller's request take the open connection.
       node.asking ??= recent(node) ? new Promise((later) => setTimeout(later)).then(() => this.#report(node)) : this.#report(node);
     }
@@ -190,7 +231,7 @@ export class Nodes {
       const wait = (enough ? (open.some((node) => node.came < 0) ? Math.min(limit, began + reportAge) : 0) : limit) - now();
       if (open.length === 0 || wait <= 0 || call.left === 0) {
         if (!this.id) await this.#choose(clusters, call);
-        return heard;
+        return heard.filter((node) => !this.#isForeign(node.status));
       }
       await call.wait(wait, Promise.race(open.map((node) => node.asking)));
     }
@@ -223,6 +264,7 @@ export class Nodes {
   async #attempt(node, failures, ask, call) {
     try {
       if (node.failure || !node.status) throw new Failure(node.failure?.message ?? "it does not answer in time", { ...node.failure, unsent: true });
+      if (this.#isForeign(node.status)) throw otherCluster();
       const value = await ask(node);
       failures.delete(node);
       return { value };
@@ -260,13 +302,17 @@ export class Nodes {
    * @template T
    * @param {Call} call
    * @param {(node: Node, heard: Node[]) => Promise<T>} ask
-   * @param {{verdict?: (failures: Failures) => unknown, surveyed?: boolean}} [options] the error, and whether the job needs recent statuses
+   * @param {object} [options]
+   * @param {(failures: Failures) => unknown} [options.verdict] returns the error
+   * @param {boolean} [options.surveyed] the job needs recent statuses
+   * @param {Node[]} [options.heard] a survey for the first round
+   * @param {() => T | undefined} [options.fallback] returns a result that will do once each node has had its turn
    * @returns {Promise<T>}
    */
-  async tour(call, ask, { verdict = (failures) => this.#verdict(call, failures), surveyed = false } = {}) {
+  async tour(call, ask, { verdict = (failures) => this.#verdict(call, failures), surveyed = false, heard: given, fallback } = {}) {
     const /** @type {Failures} */ failures = new Map();
-    for (let round = 0; call.left > 0; round++) {
-      const heard = surveyed || round > 0 || !this.#settled ? await this.survey(call) : this.all, began = now();
+    for (let round = 0, since = -Infinity; call.left > 0; round++, given = undefined) {
+      const heard = given ?? (surveyed || round > 0 || !this.#settled ? await this.survey(call, since) : this.all), began = now();
       for (const node of this.#order(heard)) {
         if (retryAt(failures.get(node)) > now() || (call.left === 0 && !node.failure)) continue;
         const done = await this.#attempt(node, failures, () => ask(node, heard), call);
@@ -276,6 +322,10 @@ export class Nodes {
         }
         this.leave(node);
       }
+      const second = call.signal?.aborted ? undefined : fallback?.();
+      if (second !== undefined) return second;
+      // After a lost connection the address can have another node, or another log.
+      if ([...failures.values()].some((failure) => failure instanceof Failure && failure.status === 0 && !failure.unsent)) since = now();
       const next = Math.min(...this.all.map((node) => retryAt(failures.get(node))));
       if (next >= call.deadline || [...failures.values()].filter(isFinal).length >= this.most) break;
       await call.wait(Math.max(next, began + backoff(round)) - now());
@@ -309,7 +359,7 @@ export class Nodes {
     if (!this.#headers.Authorization || this.#maySubmit) return;
     // The status does not show the token's role. An empty value finds that out, and no block can have it.
     await this.request(node, call, "/v1/values", maxStatus, { body: new Uint8Array(), headers: { "Content-Type": "application/octet-stream" } }).catch((error) => {
-      if (!error.status || error.status === 401 || error.status === 403) throw error;
+      if (!error.status || error.status === 407 || error.status === 401 || error.status === 403) throw error;
       this.#maySubmit ||= error.status === 422;
     });
   }

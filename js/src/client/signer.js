@@ -1,64 +1,104 @@
-// The keys of writers, in the files of OpenSSH (PROTOCOL.key in its source).
+// The keys of writers, and how a call gets their signatures.
 
 import { ed25519 } from "@noble/curves/ed25519.js";
-import { fromBase64, join, none, same, toBase64, view } from "../bytes.js";
-import { keyText, strings } from "../entry.js";
-import { textOf } from "./cluster.js";
+import { atMost } from "../arguments.js";
+import { keyText, signedBytes, writerKey, writerSigned } from "../entry.js";
+import { asBytes } from "../text.js";
+import { Refused } from "./errors.js";
 import { random } from "./ids.js";
+import { keyFile, parseKeyFile, seedSize } from "./keyfile.js";
 
-const keyType = "ssh-ed25519", magic = "openssh-key-v1\0", keySize = 32;
-const begin = "-----BEGIN OPENSSH PRIVATE KEY-----", end = "-----END OPENSSH PRIVATE KEY-----";
-const maxFile = 64 << 10;
+const signatureSize = 64;
 
-/** How a file without a passphrase and with one key begins. */
-const head = join(magic, strings("none", "none", none), Uint8Array.of(0, 0, 0, 1));
+/**
+ * @typedef {Uint8Array | ArrayBuffer} Bytes
+ * @typedef {{publicKey: string | Bytes | CryptoKey, sign: (data: Uint8Array) => Bytes | Promise<Bytes>} | CryptoKeyPair} Writer like a Signer
+ */
+
+/** @param {unknown} item */
+const isByte = (item) => typeof item === "number" && (item & 0xff) === item;
 
 /** Signer has an Ed25519 key. Anything with its publicKey and sign can take its place, and that sign may be asynchronous. */
 export class Signer {
   #seed;
-  #public;
 
-  /** @param {Uint8Array} seed 32 secret bytes */
+  /**
+   * @param {Bytes} seed 32 secret bytes
+   * @throws {TypeError}
+   */
   constructor(seed) {
-    this.#seed = Uint8Array.from(seed);
-    this.#public = ed25519.getPublicKey(this.#seed);
+    atMost(arguments, 1);
+    const bytes = Array.isArray(seed) && [...seed].every(isByte) ? seed : asBytes(seed);
+    if (bytes?.length !== seedSize) throw new TypeError("new Signer takes 32 secret bytes, and no text: Signer.parse reads a key file");
+    this.#seed = Uint8Array.from(bytes);
     /** Like "ssh-ed25519 AAAA...". */
-    this.publicKey = keyText(this.#public);
+    this.publicKey = keyText(ed25519.getPublicKey(this.#seed));
   }
 
   static generate() {
-    return new Signer(random(keySize));
+    atMost(arguments, 0);
+    return new Signer(random(seedSize));
   }
 
   /**
-   * @param {string | Uint8Array} file as ssh-keygen -t ed25519 or abad topic keygen writes it
+   * @param {string | Bytes} file as ssh-keygen -t ed25519 or abad topic keygen writes it, or in PKCS #8
    * @throws {TypeError}
    */
   static parse(file) {
-    const text = file.length <= maxFile ? textOf(file) : "", data = fromBase64(text.split(begin)[1]?.split(end)[0].replace(/\s/g, "") ?? "") ?? none;
-    if (!same(data.subarray(0, magic.length), join(magic))) throw new TypeError("this is not the text of an OpenSSH private key");
-    if (!same(data.subarray(0, head.length), head)) throw new TypeError("this key has a passphrase: ssh-keygen -p removes it from a copy");
-    let at = head.length;
-    const next = () => {
-      const size = at + 4 <= data.length ? view(data).getUint32(at) : 0;
-      return data.subarray((at += 4), (at += size));
-    };
-    const named = next();
-    at += 12; // the size of the private part, and two numbers that check a passphrase
-    const [type, , pair] = [next(), next(), next()], signer = same(type, join(keyType)) && pair.length === 2 * keySize && new Signer(pair.subarray(0, keySize));
-    if (!signer || !same(named, strings(keyType, signer.#public))) throw new TypeError("this key is damaged, or is not of the type ssh-ed25519");
-    return signer;
+    atMost(arguments, 1);
+    return new Signer(parseKeyFile(file));
   }
 
   /** Returns the text of a private key file. Keep it secret. */
   export() {
-    const check = random(4), part = join(check, check, strings(keyType, this.#public, join(this.#seed, this.#public), none));
-    const padding = Uint8Array.from({ length: -part.length & 7 }, (_, i) => i + 1);
-    return `${begin}\n${toBase64(join(head, strings(strings(keyType, this.#public), join(part, padding)))).replace(/.{1,70}/g, "$&\n")}${end}\n`;
+    atMost(arguments, 0);
+    return keyFile(this.#seed);
   }
 
   /** @param {Uint8Array} data */
   sign(data) {
-    return ed25519.sign(data, this.#seed);
+    atMost(arguments, 1);
+    const message = typeof data === "string" ? data : asBytes(data); // a string is hexadecimal
+    if (message === null || (typeof message === "string" && !/^([0-9a-f]{2})*$/i.test(message))) throw new TypeError("sign takes bytes");
+    return ed25519.sign(message, this.#seed);
   }
 }
+
+/** @type {(key: unknown, type: string) => key is CryptoKey} */
+function isCryptoKey(key, type) {
+  const { algorithm, type: given } = Object(key);
+  if (algorithm && algorithm.name !== "Ed25519") throw new TypeError("the signer's CryptoKey is not an Ed25519 key");
+  return Boolean(algorithm) && given === type;
+}
+
+/**
+ * Checks a signer before anything is sent.
+ * @param {Writer} given
+ * @throws {TypeError}
+ */
+export async function openSigner(given) {
+  const signer = Object(given), { publicKey, privateKey } = signer;
+  if (!publicKey || (typeof signer.sign !== "function" && !isCryptoKey(privateKey, "private"))) {
+    throw new TypeError("a signer is a Signer, a CryptoKeyPair, or an object with publicKey and sign: Signer.parse reads a key file");
+  }
+  const key = writerKey(isCryptoKey(publicKey, "public") ? await crypto.subtle.exportKey("spki", publicKey) : publicKey);
+
+  /** @param {Uint8Array} data */
+  const ask = async (data) => (typeof signer.sign === "function" ? signer.sign(data) : crypto.subtle.sign("Ed25519", privateKey, /** @type {BufferSource} */ (data)));
+
+  /** @type {(call: import("./http.js").Call, message: Uint8Array) => Promise<Uint8Array>} */
+  async function sign(call, message) {
+    const got = call.left > 0 && (await call.wait(Infinity, ask(signedBytes(message))));
+    if (call.signal?.aborted) throw call.signal.reason;
+    if (!got) throw new Refused("the signer has not signed in time, so nothing was sent", { status: 0, code: "unreachable" });
+    const signature = asBytes(got.value);
+    if (signature?.length !== signatureSize) throw new TypeError("the signer's sign did not return the 64 bytes of an Ed25519 signature, as a Uint8Array or an ArrayBuffer");
+    if (signer.sign !== Signer.prototype.sign && !writerSigned(key.bytes, message, signature)) {
+      throw new TypeError("the signer's sign returned a signature that does not match its publicKey and the data");
+    }
+    return signature;
+  }
+  return { key, sign };
+}
+
+/** @typedef {Awaited<ReturnType<typeof openSigner>>} OpenSigner */

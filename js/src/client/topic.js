@@ -1,33 +1,74 @@
 // Writing and reading a topic: docs/topics.md.
 
+import { atMost, integerFrom, nullable, readFlag, readOptions, readSignal, readTime } from "../arguments.js";
+import { assemble } from "../assemble.js";
 import { hash, join, toBase64, toHex } from "../bytes.js";
 import { verifyTopic } from "../coverage.js";
-import { isName, isPolicy, policyText, signedBytes, writerKey } from "../entry.js";
-import { need } from "../error.js";
+import { isName, isPolicy, keyText, policyText, writerKey } from "../entry.js";
 import { Members } from "../members.js";
-import { decodePage } from "../page.js";
-import { TopicChecker } from "../topic.js";
+import { publicKeys } from "../pubfile.js";
+import { Bounds } from "../range.js";
+import { hasPrivateKey } from "../text.js";
 import { Failure, malformed, Refused, Unavailable, Unknown } from "./errors.js";
 import { bytesOf, decoded } from "./http.js";
 import { random } from "./ids.js";
 import { turn } from "./nodes.js";
+import { Pages } from "./pages.js";
+import { openSigner } from "./signer.js";
 
-/** A page has about 2 MiB of values and policies, and one entry more. */
-const maxPage = 24 << 20, maxReceipt = 4 << 10;
+const maxReceipt = 4 << 10;
 
 /**
  * @typedef {import("./nodes.js").Node} Node
  * @typedef {import("./http.js").Call} Call
  * @typedef {import("./client.js").Read} Read
  * @typedef {import("../topic.js").Query} Query
- * @typedef {{publicKey: string, sign: (data: Uint8Array) => Uint8Array | Promise<Uint8Array>}} Writer like a Signer
+ * @typedef {import("../topic.js").Entry} Entry
+ * @typedef {import("../entry.js").Policy} Policy
+ * @typedef {import("./signer.js").Writer} Writer
+ * @typedef {import("./signer.js").OpenSigner} OpenSigner
+ * @typedef {string | Uint8Array | ArrayBuffer} Keys public keys, as a .pub file or a file of several has them
  * @typedef {{id?: string, signal?: AbortSignal}} Write id is the nonce: with the same one, the same entry counts once
+ * @typedef {Date | string | number} Time a text in RFC 3339, or Unix milliseconds
+ * @typedef {{from?: number, to?: number, since?: Time, until?: Time}} Range until is the first time that is left out
  */
 
-/** @type {(name: string, number: unknown) => void} */
-function checkNumber(name, number) {
-  if (number !== undefined && !(Number.isSafeInteger(number) && Number(number) >= 0)) throw new TypeError(`${name} is not an integer from 0 on`);
+/** @param {unknown} id */
+function readNonce(id) {
+  const nonce = Number.isSafeInteger(id) ? String(id) : id;
+  if (typeof nonce !== "string" || !/^[\w-]{1,64}$/.test(nonce)) throw new TypeError("the id of an entry has 1 to 64 of a-z A-Z 0-9 - _");
+  if (hasPrivateKey(nonce)) throw new TypeError("the id is a private key");
+  return nonce;
 }
+
+/** @param {unknown} key */
+const readKey = (key) => writerKey(key).text;
+
+const reads = { fresh: readFlag, signal: readSignal }, writes = { id: readNonce, signal: readSignal };
+const ranges = { from: integerFrom(0), to: integerFrom(1), since: readTime, until: readTime };
+
+/** @param {Range} range as readOptions returns it */
+const boundsOf = ({ from, to, since, until }) => Bounds.of(/** @type {import("../range.js").Range} */ ({ from: from || undefined, to, since, until }));
+
+/** @param {Range & {last?: number, offset?: number, writer?: Keys, changes?: boolean}} query */
+function checkQuery({ from, to, since, until, last, offset, writer, changes }) {
+  if ([from, since, last, offset].filter(Boolean).length > 1) throw new TypeError("from, since, last and offset each say where to begin, and cannot be combined");
+  if (last && (to || until)) throw new TypeError("last counts from the end of the topic, and cannot be combined with to or until");
+  if (writer && changes) throw new TypeError("writer and changes cannot be combined");
+}
+
+/**
+ * Makes a value that is gone an error, since a lookup would take null for an empty one. The entry's number is still good for a condition.
+ * @type {(entry: Entry, topic: string) => Entry}
+ */
+const withoutValue = (entry, topic) => Object.defineProperties({ ...entry }, {
+  value: {
+    get() {
+      throw new Refused(`the value of entry ${entry.number} of the topic "${topic}" is pruned: no node that was asked has it`, { status: 410, code: "pruned" });
+    },
+  },
+  toJSON: { value: () => entry },
+});
 
 /** @param {Members} m */
 const decodeReceipt = (m) => ({
@@ -46,56 +87,94 @@ function unsent(error) {
 
 export class Topic {
   #nodes;
+  #floor;
 
   /**
    * @param {import("./nodes.js").Nodes} nodes
+   * @param {import("./floor.js").Floor} floor
    * @param {string} name
    */
-  constructor(nodes, name) {
+  constructor(nodes, floor, name) {
     if (typeof name !== "string" || !isName(name)) throw new TypeError('the name of a topic has up to 255 of a-z 0-9 / . - _ @ : +, and no part is empty, "." or ".."');
     this.#nodes = nodes;
+    this.#floor = floor;
     this.name = name;
   }
 
   /**
    * Signs an entry, and waits until it counts.
-   * @param {string | Uint8Array} value
+   * @param {string | Uint8Array | ArrayBuffer} value
    * @param {Writer} signer
    * @param {Write & {ifCount?: number}} [options] with ifCount, the topic must have exactly so many entries
    * @throws {Refused | Unknown}
    */
-  async append(value, signer, { ifCount, ...options } = {}) {
-    checkNumber("ifCount", ifCount);
-    return this.#write(bytesOf(value), signer, ifCount === undefined ? "" : `if-count ${ifCount}\n`, "appended", options);
+  async append(value, signer, options = {}) {
+    atMost(arguments, 3);
+    const { ifCount, id, signal } = readOptions(options, { ifCount: integerFrom(0), ...writes }), call = this.#nodes.call({ signal });
+    return this.#write(call, bytesOf(value), await openSigner(signer), ifCount === undefined ? "" : `if-count ${ifCount}\n`, "appended", id);
   }
 
   /**
    * Replaces the policy, or creates the topic. Only the owner may.
-   * @param {string[] | "anybody"} writers public keys, as in .pub files
+   * @param {Keys[] | Keys | "anybody"} writers
    * @param {Writer} signer
-   * @param {Write & {owner?: string, ifVersion?: number}} [options] by default the signer stays the owner, and the present version is replaced
+   * @param {Write & {owner?: Keys, ifVersion?: number}} [options] by default the signer stays the owner, and the present version is replaced
    * @throws {Refused | Unknown}
    */
-  async setWriters(writers, signer, { owner = signer.publicKey, ifVersion, ...options } = {}) {
-    checkNumber("ifVersion", ifVersion);
-    const anybody = writers === "anybody", policy = { owner: writerKey(owner).text, anybody, writers: anybody ? [] : [...new Set(writers.map((w) => writerKey(w).text))] };
+  async setWriters(writers, signer, options = {}) {
+    atMost(arguments, 3);
+    const { owner, ifVersion, id, signal } = readOptions(options, { owner: readKey, ifVersion: integerFrom(0), ...writes }), call = this.#nodes.call({ signal });
+    const anybody = writers === "anybody", keys = anybody ? [] : (Array.isArray(writers) ? [...writers] : [writers]).flatMap((file) => publicKeys(file));
+    const opened = await openSigner(signer), policy = { owner: owner ? readKey(owner) : opened.key.text, anybody, writers: [...new Set(keys.map(keyText))] };
     if (!isPolicy(policy)) throw new TypeError("a policy has an owner and up to 100 writers");
-    ifVersion ??= (await this.policy({ fresh: true, signal: options.signal }).catch(unsent))?.version ?? 0;
-    return this.#write(join(policyText(policy)), signer, `if-version ${ifVersion}\n`, "changed", options);
+    return this.#change(call, policy, opened, ifVersion ?? (await this.#policy(call, true).catch(unsent))?.version ?? 0, id);
   }
 
   /**
-   * @param {Uint8Array} value
+   * Hands the topic to another owner, and keeps its writers. Only the owner may.
+   * @param {Keys} owner
    * @param {Writer} signer
+   * @param {Write & {ifVersion?: number}} [options] by default the present version is replaced
+   * @throws {Refused | Unknown}
+   */
+  async transfer(owner, signer, options = {}) {
+    atMost(arguments, 3);
+    const { ifVersion, id, signal } = readOptions(options, { ifVersion: integerFrom(1), ...writes }), call = this.#nodes.call({ signal });
+    const heir = { owner: readKey(owner), writers: [], anybody: false }, opened = await openSigner(signer);
+    if (!isPolicy(heir)) throw new TypeError("a policy has an owner");
+    // The writers are those of the version that is replaced, so that a repeat signs the same entry.
+    const kept = await this.#policy(call, true, ifVersion).catch(unsent);
+    if (kept) return this.#change(call, { ...kept, owner: heir.owner }, opened, kept.version, id);
+    if (ifVersion) throw new Refused(`the condition failed: the policy of the topic "${this.name}" has no version ${ifVersion}`, { status: 409, code: "condition_failed" });
+    throw new Refused(`there is no topic "${this.name}"`, { status: 404, code: "not_found" });
+  }
+
+  /**
+   * @param {Call} call
+   * @param {Policy} policy
+   * @param {OpenSigner} signer
+   * @param {number} ifVersion
+   * @param {string} [id]
+   */
+  #change(call, policy, signer, ifVersion, id) {
+    return this.#write(call, join(policyText(policy)), signer, `if-version ${ifVersion}\n`, "changed", id).catch((error) => {
+      if (error instanceof Unknown) error.ifVersion = ifVersion;
+      throw error;
+    });
+  }
+
+  /**
+   * @param {Call} call
+   * @param {Uint8Array} value
+   * @param {OpenSigner} signer
    * @param {string} condition
    * @param {string} success the outcome
-   * @param {Write} options
+   * @param {string} [id]
    */
-  async #write(value, signer, condition, success, { id = toHex(random(16)), signal }) {
-    if (!/^[\w-]{1,64}$/.test(id)) throw new TypeError("the id of an entry has 1 to 64 of a-z A-Z 0-9 - _");
-    const nodes = this.#nodes, call = nodes.call({ signal }), writer = writerKey(signer?.publicKey).bytes;
+  async #write(call, value, signer, condition, success, id = toHex(random(16))) {
+    const nodes = this.#nodes, writer = signer.key.bytes;
     const message = join(`abad-entry/v1\ncluster ${await nodes.confirmedID(call).catch(unsent)}\ntopic ${this.name}\nnonce ${id}\n${condition}\n`, value);
-    const signed = join(Uint8Array.of(0xff), "abad-entry", writer, await signer.sign(signedBytes(message)), message);
+    const signed = join(Uint8Array.of(0xff), "abad-entry", writer, await signer.sign(call, message), message);
     const entry = toBase64(signed), digest = toHex(hash(writer, message));
 
     /** @type {(node: Node, call: Call, after?: number) => Promise<ReturnType<typeof decodeReceipt>>} */
@@ -117,6 +196,7 @@ export class Topic {
         throw nodes.needed > nodes.all.length ? new Unknown(id, error.message) : new Failure(`its receipt is not confirmed: ${error.message}`);
       });
     });
+    this.#floor.wrote(receipt.block);
     if (receipt.outcome === success) return receipt;
     const why = receipt.outcome === "not_allowed" ? "this key is not allowed to write" : "the condition failed";
     throw new Refused(`${why}: the count of the topic "${this.name}" is ${receipt.count}`, { status: 409, code: receipt.outcome });
@@ -124,20 +204,36 @@ export class Topic {
 
   /**
    * Iterates over the entries. Each is signed by its writer. With a key or several addresses, none is missing or added.
-   * @param {Omit<Query, "topic"> & Read & {follow?: boolean}} [options]
-   * @returns {AsyncGenerator<import("../topic.js").Entry, void>}
+   * @param {Range & Read & {last?: number, offset?: number, writer?: Keys, changes?: boolean, follow?: boolean}} [options]
+   * @returns {AsyncGenerator<Entry, void>}
    */
-  async *entries({ follow, fresh, signal, from, since, last, offset, writer, changes } = {}) {
-    for await (const { page } of this.#pages({ from, since, last, offset, writer, changes }, { follow, fresh, signal })) yield* page.entries;
+  async *entries(options = {}) {
+    atMost(arguments, 1);
+    const lists = { last: integerFrom(1), offset: integerFrom(0), writer: nullable(readKey), changes: readFlag };
+    const { follow, fresh, signal, ...selection } = readOptions(options, { ...ranges, ...lists, follow: readFlag, ...reads });
+    checkQuery(selection);
+    const { to, until, ...query } = selection, bounds = boundsOf(selection), reading = { follow, fresh, to };
+    let asked = Date.now();
+    for await (const { page } of this.#pages(this.#nodes.call({ signal }), /** @type {Omit<Query, "topic">} */ (query), reading)) {
+      for (const entry of page.entries) {
+        if (bounds.beyond(entry)) return;
+        yield entry;
+        if (bounds.closedBy(entry, Boolean(query.changes))) return;
+      }
+      // A quiet topic has no entry that ends the range. A turn is enough for the last block before its end to arrive.
+      if (until && page.end && asked > bounds.until + turn) return;
+      asked = Date.now();
+    }
   }
 
   /**
-   * Returns the last entry, or null if there is none.
+   * Returns the last entry, or null if there is none. If it is pruned, reading its value throws Refused.
    * @param {Read} [options]
    */
   async last(options = {}) {
-    for await (const { page } of this.#pages({ last: 1 }, options)) return page.entries[0] ?? null;
-    return null;
+    atMost(arguments, 1);
+    const { fresh, signal } = readOptions(options, reads), [entry = null] = (await this.#page(this.#nodes.call({ signal }), { last: 1 }, fresh)).entries;
+    return entry?.pruned ? withoutValue(entry, this.name) : entry;
   }
 
   /**
@@ -145,78 +241,52 @@ export class Topic {
    * @param {Read} [options]
    */
   async policy(options = {}) {
-    for await (const { page } of this.#pages({ changes: true, last: 1 }, options)) {
-      const { policy } = page.entries[0] ?? {};
-      if (policy) return { ...policy, version: page.count };
-    }
-    return null;
-  }
-
-  /**
-   * Returns the proof of the whole topic or of its absence, for verifyTopic.
-   * @param {Read} [options]
-   * @returns {Promise<unknown[]>}
-   */
-  async prove({ fresh, signal } = {}) {
-    const key = await this.#nodes.confirmedKey(this.#nodes.call({ signal })), documents = [];
-    let least = 0;
-    for (const changes of [false, true]) {
-      for await (const { page, document } of this.#pages({ changes }, { fresh: fresh && !changes, signal, key, least })) {
-        documents.push(document);
-        least = page.height;
-      }
-    }
-    verifyTopic(key, documents);
-    return documents;
-  }
-
-  /**
-   * @param {Omit<Query, "topic">} query
-   * @param {Read & {follow?: boolean, key?: string, least?: number}} options least is the oldest block that a page may be of
-   */
-  async *#pages(query, { follow, fresh, signal, key, least = 0 }) {
-    for (const name of /** @type {const} */ (["from", "last", "offset"])) checkNumber(name, query[name]);
-    const nodes = this.#nodes, first = nodes.call({ signal });
-    // Signatures are not enough: a node could show an entry that it has signed itself, or a claim that has lost.
-    key ??= nodes.key || nodes.several ? await nodes.confirmedKey(first) : undefined;
-    const checker = new TopicChecker(key ?? null, { ...query, topic: this.name });
-    if (fresh && nodes.several) least = await nodes.freshHeight(first);
-    fresh &&= !nodes.several; // a single node confirms its first page itself
-    for (let end = false; follow || !end; ) {
-      const call = nodes.call({ signal, follow }), got = await this.#page(call, checker, { proof: Boolean(key), height: least, fresh, wait: end ? turn : 0 });
-      if (fresh) [fresh, least] = [false, got.page.height];
-      yield got;
-      if (end && got.page.entries.length === 0) {
-        nodes.leave(got.node); // so none can withhold an entry for longer than a turn
-        await call.wait(50);
-      }
-      end = got.page.end;
-    }
+    atMost(arguments, 1);
+    const { fresh, signal } = readOptions(options, reads);
+    return this.#policy(this.#nodes.call({ signal }), fresh);
   }
 
   /**
    * @param {Call} call
-   * @param {TopicChecker} checker
-   * @param {{proof: boolean, height: number, fresh?: boolean, wait: number}} options
+   * @param {boolean} [fresh]
+   * @param {number} [version] by default the present one
    */
-  #page(call, checker, { proof, height, fresh, wait }) {
-    const nodes = this.#nodes, { topic, since, ...query } = checker.query;
-    const parameters = Object.entries({ ...query, since: since && new Date(since).toISOString(), proof, height, fresh, wait: wait && wait + "ms" }).filter(([, value]) => value);
-    const path = `/v1/topics/${topic}?${new URLSearchParams(parameters.map(([name, value]) => [name, String(value)]))}`;
-    const /** @type {Map<Node, number>} */ visits = new Map();
-    let longest = 0;
-    return nodes.tour(call, async (node) => {
-      const document = await nodes.request(node, call, path, maxPage, { wait }), claimed = decodePage(document);
-      need(!nodes.id || claimed.cluster === nodes.id, "block", "the page is of another cluster");
-      if (claimed.height < height || claimed.count < checker.count) throw new Failure("it is behind");
-      // The first round looks for a node that has all values, and the second for the one that claims the most.
-      const whole = claimed.entries.findIndex((entry) => entry.pruned), visit = visits.get(node) ?? 0;
-      if (whole >= 0 && nodes.several && !claimed.changes && (visit === 0 || (visit === 1 && whole < longest))) {
-        visits.set(node, visit + 1);
-        longest = Math.max(longest, whole);
-        throw new Failure("it has pruned the values of some entries");
-      }
-      return { node, document, page: checker.check(document) };
-    });
+  async #policy(call, fresh, version) {
+    const { entries, offset } = await this.#page(call, { changes: true, ...(version ? { offset: version - 1 } : { last: 1 }) }, fresh), policy = entries[0]?.policy;
+    return policy ? { ...policy, version: offset + 1 } : null;
+  }
+
+  /**
+   * Returns the proof of a range, or else of the whole topic or of its absence, for verifyTopic.
+   * @param {Range & Read} [options]
+   * @returns {Promise<unknown[]>}
+   */
+  async prove(options = {}) {
+    atMost(arguments, 1);
+    const { fresh, signal, ...given } = readOptions(options, { ...ranges, ...reads }), { range } = boundsOf(given), nodes = this.#nodes;
+    const key = await nodes.confirmedKey(nodes.call({ signal }));
+    const documents = await assemble(range, (query, least) => this.#pages(nodes.call({ signal }), query, { fresh: fresh && !query.changes, key, least, to: range.to }));
+    verifyTopic(key, documents, range);
+    return documents;
+  }
+
+  /**
+   * @param {Call} call
+   * @param {Omit<Query, "topic">} query
+   * @param {import("./pages.js").Reading} reading
+   */
+  #pages(call, query, reading) {
+    return new Pages(this.#nodes, this.#floor, { ...query, topic: this.name }, reading).read(call);
+  }
+
+  /**
+   * Returns the first page.
+   * @param {Call} call
+   * @param {Omit<Query, "topic">} query
+   * @param {boolean} [fresh]
+   */
+  async #page(call, query, fresh) {
+    const { value } = await this.#pages(call, query, { fresh }).next();
+    return /** @type {import("./pages.js").Got} */ (value).page;
   }
 }

@@ -5,17 +5,15 @@ export class Client {
      * @param {import("./http.js").Connect} [connect]
      * @throws {TypeError}
      */
-    constructor({ cluster, urls, key, token, timeout }: Options, connect?: import("./http.js").Connect);
+    constructor(options: Options, connect?: import("./http.js").Connect, ...args: any[]);
     /** The cluster's public key, if it was given. */
     key: string | undefined;
     /**
      * Returns the status of one node, as GET /v1/status has it.
-     * @param {{signal?: AbortSignal}} [options]
+     * @param {Read} [options]
      * @returns {Promise<{cluster: string, height: number, ready: boolean} & Record<string, any>>}
      */
-    status(options?: {
-        signal?: AbortSignal;
-    }): Promise<{
+    status(options?: Read, ...args: any[]): Promise<{
         cluster: string;
         height: number;
         ready: boolean;
@@ -26,34 +24,38 @@ export class Client {
      */
     newId(options?: {
         signal?: AbortSignal;
-    }): Promise<string>;
+    }, ...args: any[]): Promise<string>;
     /**
      * Puts a value into the log once, and waits until it is there.
-     * @param {string | Uint8Array} value
+     * @param {string | Uint8Array | ArrayBuffer} value
      * @param {{id?: string, signal?: AbortSignal}} [options]
      * @returns {Promise<Receipt>} the word of one node
      * @throws {Refused | Unknown}
      */
-    submit(value: string | Uint8Array, { id: given, signal }?: {
+    submit(value: string | Uint8Array | ArrayBuffer, options?: {
         id?: string;
         signal?: AbortSignal;
-    }): Promise<Receipt>;
+    }, ...args: any[]): Promise<Receipt>;
     /**
      * Returns the first value with an id or the one at a position, or null. With a key it is proved.
-     * @param {string | Position} what
+     * @param {string | Position | {position: string}} what
      * @param {Read} [options]
      * @returns {Promise<Receipt & {value: Uint8Array} & Partial<import("../value.js").Proved> | null>}
      */
-    get(what: string | Position, options?: Read): Promise<(Receipt & {
+    get(what: string | Position | {
+        position: string;
+    }, options?: Read, ...args: any[]): Promise<(Receipt & {
         value: Uint8Array;
     } & Partial<import("../value.js").Proved>) | null>;
     /**
      * Returns the checked proof of a value for verifyValue, or null if the log does not have it.
-     * @param {string | Position} what
+     * @param {string | Position | {position: string}} what
      * @param {Read} [options]
      * @returns {Promise<unknown>}
      */
-    prove(what: string | Position, options?: Read): Promise<unknown>;
+    prove(what: string | Position | {
+        position: string;
+    }, options?: Read, ...args: any[]): Promise<unknown>;
     /**
      * Iterates over the log. With follow it waits for new values, and reconnects without a gap or a repeat.
      * @param {Read & {from?: Position | string | number, follow?: boolean}} [options]
@@ -61,9 +63,15 @@ export class Client {
     log(options?: Read & {
         from?: Position | string | number;
         follow?: boolean;
-    }): AsyncGenerator<import("./log.js").LogEntry, void, any>;
+    }, ...args: any[]): AsyncGenerator<import("./log.js").LogEntry, void, any>;
     /** @param {string} name */
-    topic(name: string): Topic;
+    topic(name: string, ...args: any[]): Topic;
+    /**
+     * Iterates over the topics whose names begin with a prefix, in the order of their names. Each page is the word of one node.
+     * @param {string} [prefix]
+     * @param {Read} [options]
+     */
+    topics(prefix?: string, options?: Read, ...args: any[]): AsyncGenerator<import("./names.js").Listed, void, any>;
     #private;
 }
 export type Node = import("./nodes.js").Node;
@@ -85,15 +93,15 @@ export type Options = {
     /**
      * the text of cluster.toml, which has the addresses and all keys
      */
-    cluster?: string | Uint8Array<ArrayBufferLike> | undefined;
+    cluster?: string | ArrayBuffer | Uint8Array<ArrayBufferLike> | undefined;
     /**
      * in place of its addresses
      */
     urls?: string[] | undefined;
     /**
-     * the cluster's public key in hexadecimal, in place of its key
+     * the cluster's public key in hexadecimal or in another cluster.toml, in place of its key
      */
-    key?: string | undefined;
+    key?: string | Uint8Array<ArrayBufferLike> | undefined;
     token?: string | undefined;
     /**
      * milliseconds for one call, or one page of an iterator; 60,000 by default
@@ -102,6 +110,6 @@ export type Options = {
     /**
      * further certificates to trust, in PEM; only in Node.js
      */
-    ca?: string | undefined;
+    ca?: string | Uint8Array<ArrayBufferLike> | undefined;
 };
 import { Topic } from "./topic.js";

@@ -5,19 +5,21 @@
  */
 export function urlOf(api: unknown): string;
 /**
- * @param {string | Uint8Array} file
- * @returns {string} without a byte order mark
- */
-export function textOf(file: string | Uint8Array): string;
-/**
- * @param {string | Uint8Array} file
+ * @param {unknown} file its text or bytes
  * @returns {{id: string, key: string, size: number, addresses: Address[]}}
  */
-export function parseCluster(file: string | Uint8Array): {
+export function parseCluster(file: unknown): {
     id: string;
     key: string;
     size: number;
     addresses: Address[];
 };
+/**
+ * @param {unknown} given the cluster's key in hexadecimal, or cluster.toml, as the command's --key takes them
+ * @returns {string}
+ */
+export function clusterKey(given: unknown): string;
+/** @param {unknown} given */
+export function tokenOf(given: unknown): string;
 export function isExposed(url: string): boolean;
 export type Address = import("./http.js").Address;

@@ -1,4 +1,10 @@
 // @ts-nocheck
+/**
+ * Is the failure for an answer that no node has written. That is not repeated, since it can quote the request.
+ * @param {number} status
+ * @param {number} [retryAt]
+ */
+export function byProxy(status: number, retryAt?: number): Failure;
 /** Refused says that a write is not in the log and will not be, or that the nodes refuse a read. */
 export class Refused extends Error {
     /**
@@ -12,7 +18,7 @@ export class Refused extends Error {
     });
     /** That of HTTP, or 0 if no node was reached. */
     status: number;
-    /** One of docs/api.md, or "unreachable". */
+    /** One of docs/api.md, or else "unreachable", "proxy" or "other_log". */
     code: string;
     /** With the code "pruned": the block with which the log continues. */
     first: number | undefined;
@@ -28,10 +34,12 @@ export class Unknown extends Error {
         status?: number;
         code?: string;
     });
+    /** @type {number | undefined} For a change of policy: the version that it replaces, which a repeat must name. */
+    ifVersion: number | undefined;
     id: string;
     /** That of the nodes' error, or 0 if they have reported none. */
     status: number;
-    /** One of docs/api.md, or empty. */
+    /** One of docs/api.md, "proxy", or empty. */
     code: string;
 }
 /** Unavailable says that a read has got no usable answer. */
@@ -64,6 +72,9 @@ export class Failure extends Error {
     get refusal(): boolean;
 }
 export function malformed(what: string): Failure;
-/** @type {(error: unknown, status: number) => error is Failure} */
+/**
+ * Reports whether the node itself has answered with this status.
+ * @type {(error: unknown, status: number) => error is Failure}
+ */
 export const hasStatus: (error: unknown, status: number) => error is Failure;
 export function isDenial(error: unknown): boolean;

@@ -21,6 +21,7 @@ export class Call {
      * @param {AbortSignal} [signal]
      */
     constructor(ms: number, signal?: AbortSignal);
+    began: number;
     deadline: number;
     signal: AbortSignal | undefined;
     get left(): number;
@@ -52,9 +53,10 @@ export class Exchange {
      * @param {Link} link
      * @param {string} path
      * @param {Omit<Request, "signal">} request
+     * @param {boolean} coded the node is known to give each error a code
      * @returns {Promise<Response>} one of success
      */
-    open(link: Link, path: string, request: Omit<Request, "signal">): Promise<Response>;
+    open(link: Link, path: string, request: Omit<Request, "signal">, coded: boolean): Promise<Response>;
     /**
      * @param {number} status
      * @param {any} document of an error
@@ -100,7 +102,7 @@ export type Response = {
 export type Link = {
     /**
      * follows no redirect. Its error has `unsent` if nothing was
-     * written, and `untrusted` if the reason is a certificate
+     * written, `untrusted` if the reason is a certificate, and `lasting` if another attempt would fail too
      */
     send: (path: string, request: Request) => Promise<Response>;
     /**
@@ -111,6 +113,10 @@ export type Link = {
      * reports whether the name may have another IP address
      */
     hasChoice?: (() => boolean) | undefined;
+    /**
+     * asks whether a request may wait at the node. It returns what to call afterward, or null
+     */
+    hold?: (() => Promise<(() => void) | null>) | undefined;
 };
 export type Connect = (address: Address) => Link;
 import { Members } from "../members.js";

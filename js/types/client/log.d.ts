@@ -1,9 +1,9 @@
 // @ts-nocheck
 /**
- * @param {Position | string | number} given like "12.3", or a block
+ * @param {unknown} given like "12.3", a block, or an object with block and index or with such a position
  * @returns {Position}
  */
-export function positionOf(given: Position | string | number): Position;
+export function positionOf(given: unknown): Position;
 /**
  * @param {Nodes} nodes
  * @param {{from?: Position | string | number, follow?: boolean, fresh?: boolean, signal?: AbortSignal}} options
@@ -20,6 +20,10 @@ export const maxPage: number;
 export function textOfPosition({ block, index }: Position): string;
 /** @type {(m: Members) => LogEntry} */
 export const decodeEntry: (m: Members) => LogEntry;
+/**
+ * Returns the values of one node from a position on, until it has none for a while.
+ */
+export type Source = (nodes: Nodes, node: Node, call: Call, from: Position, quiet: number) => AsyncGenerator<LogEntry, void>;
 export type Nodes = import("./nodes.js").Nodes;
 export type Node = import("./nodes.js").Node;
 export type Call = import("./http.js").Call;

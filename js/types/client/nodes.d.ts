@@ -46,10 +46,23 @@ export class Nodes {
      * @param {Call} call
      */
     patience(call: Call): number;
-    /** @param {Record<string, string>} [more] */
-    headers(more?: Record<string, string>): {
-        "Abad-Cluster"?: string | undefined;
-    };
+    /**
+     * Sends a request, and returns once its answer begins.
+     * @param {Node} node
+     * @param {Exchange} exchange
+     * @param {string} path
+     * @param {{body?: Uint8Array, headers?: Record<string, string>}} [request]
+     */
+    open(node: Node, exchange: Exchange, path: string, { body, headers }?: {
+        body?: Uint8Array;
+        headers?: Record<string, string>;
+    }): Promise<import("./http.js").Response>;
+    /**
+     * Asks whether a request may wait at a node.
+     * @param {Node} node
+     * @returns {Promise<(() => void) | null>} what to call afterward, or null if the reader must poll
+     */
+    hold({ link }: Node): Promise<(() => void) | null>;
     /**
      * @param {Node} node
      * @param {Call} call
@@ -62,16 +75,17 @@ export class Nodes {
         headers?: Record<string, string>;
         wait?: number;
     }): Promise<any>;
-    /** @type {(node: Node, call: Call, fresh?: boolean) => Promise<{document: any, status: ReturnType<typeof decodeStatus>}>} */
+    /** @type {(node: Node, call: Call, fresh?: boolean) => Promise<{document: any, status: Status}>} */
     status: (node: Node, call: Call, fresh?: boolean) => Promise<{
         document: any;
-        status: ReturnType<typeof decodeStatus>;
+        status: Status;
     }>;
     /**
      * Has recent statuses of enough nodes, as far as they answer. All calls share the requests.
      * @param {Call} call
+     * @param {number} [since] no status may have come before this
      */
-    survey(call: Call): Promise<Node[]>;
+    survey(call: Call, since?: number): Promise<Node[]>;
     /** @param {Node} node is not the first of the next tour */
     leave(node: Node): void;
     /**
@@ -79,12 +93,18 @@ export class Nodes {
      * @template T
      * @param {Call} call
      * @param {(node: Node, heard: Node[]) => Promise<T>} ask
-     * @param {{verdict?: (failures: Failures) => unknown, surveyed?: boolean}} [options] the error, and whether the job needs recent statuses
+     * @param {object} [options]
+     * @param {(failures: Failures) => unknown} [options.verdict] returns the error
+     * @param {boolean} [options.surveyed] the job needs recent statuses
+     * @param {Node[]} [options.heard] a survey for the first round
+     * @param {() => T | undefined} [options.fallback] returns a result that will do once each node has had its turn
      * @returns {Promise<T>}
      */
-    tour<T>(call: Call, ask: (node: Node, heard: Node[]) => Promise<T>, { verdict, surveyed }?: {
-        verdict?: (failures: Failures) => unknown;
-        surveyed?: boolean;
+    tour<T>(call: Call, ask: (node: Node, heard: Node[]) => Promise<T>, { verdict, surveyed, heard: given, fallback }?: {
+        verdict?: ((failures: Failures) => unknown) | undefined;
+        surveyed?: boolean | undefined;
+        heard?: Node[] | undefined;
+        fallback?: (() => T | undefined) | undefined;
     }): Promise<T>;
     /**
      * Is a tour for a write. A faulty node that has seen it can log it, whatever all nodes answer. So with several it is refused only if none has seen
@@ -127,6 +147,10 @@ export class Nodes {
     confirmedKey(call: Call): Promise<string>;
     #private;
 }
+/**
+ * ended has the last height of each earlier era
+ */
+export type Status = ReturnType<typeof decodeStatus>;
 export type Node = {
     url: string;
     link: import("./http.js").Link;
@@ -142,6 +166,9 @@ export type Node = {
         rules: number;
         idTime: number;
         maxValue: number;
+        era: number;
+        ended: number[];
+        provable: number;
     } | undefined;
     follower?: boolean | undefined;
     /**
@@ -167,8 +194,9 @@ export type Payload = {
     entry?: boolean;
 };
 import { Call } from "./http.js";
-/** @param {import("../members.js").Members} m */
-declare function decodeStatus(m: import("../members.js").Members): {
+import { Exchange } from "./http.js";
+/** @param {Members} m */
+declare function decodeStatus(m: Members): {
     cluster: string;
     size: number;
     ready: boolean;
@@ -177,7 +205,11 @@ declare function decodeStatus(m: import("../members.js").Members): {
     rules: number;
     idTime: number;
     maxValue: number;
+    era: number;
+    ended: number[];
+    provable: number;
 };
 import { Failure } from "./errors.js";
 import { ProofError } from "../error.js";
+import { Members } from "../members.js";
 export {};

@@ -2,20 +2,21 @@
 export class Topic {
     /**
      * @param {import("./nodes.js").Nodes} nodes
+     * @param {import("./floor.js").Floor} floor
      * @param {string} name
      */
-    constructor(nodes: import("./nodes.js").Nodes, name: string);
+    constructor(nodes: import("./nodes.js").Nodes, floor: import("./floor.js").Floor, name: string);
     name: string;
     /**
      * Signs an entry, and waits until it counts.
-     * @param {string | Uint8Array} value
+     * @param {string | Uint8Array | ArrayBuffer} value
      * @param {Writer} signer
      * @param {Write & {ifCount?: number}} [options] with ifCount, the topic must have exactly so many entries
      * @throws {Refused | Unknown}
      */
-    append(value: string | Uint8Array, signer: Writer, { ifCount, ...options }?: Write & {
+    append(value: string | Uint8Array | ArrayBuffer, signer: Writer, options?: Write & {
         ifCount?: number;
-    }): Promise<{
+    }, ...args: any[]): Promise<{
         topic: string;
         digest: string;
         outcome: string;
@@ -27,15 +28,34 @@ export class Topic {
     }>;
     /**
      * Replaces the policy, or creates the topic. Only the owner may.
-     * @param {string[] | "anybody"} writers public keys, as in .pub files
+     * @param {Keys[] | Keys | "anybody"} writers
      * @param {Writer} signer
-     * @param {Write & {owner?: string, ifVersion?: number}} [options] by default the signer stays the owner, and the present version is replaced
+     * @param {Write & {owner?: Keys, ifVersion?: number}} [options] by default the signer stays the owner, and the present version is replaced
      * @throws {Refused | Unknown}
      */
-    setWriters(writers: string[] | "anybody", signer: Writer, { owner, ifVersion, ...options }?: Write & {
-        owner?: string;
+    setWriters(writers: Keys[] | Keys | "anybody", signer: Writer, options?: Write & {
+        owner?: Keys;
         ifVersion?: number;
-    }): Promise<{
+    }, ...args: any[]): Promise<{
+        topic: string;
+        digest: string;
+        outcome: string;
+        number: number;
+        count: number;
+        block: number;
+        index: number;
+        time: Date;
+    }>;
+    /**
+     * Hands the topic to another owner, and keeps its writers. Only the owner may.
+     * @param {Keys} owner
+     * @param {Writer} signer
+     * @param {Write & {ifVersion?: number}} [options] by default the present version is replaced
+     * @throws {Refused | Unknown}
+     */
+    transfer(owner: Keys, signer: Writer, options?: Write & {
+        ifVersion?: number;
+    }, ...args: any[]): Promise<{
         topic: string;
         digest: string;
         outcome: string;
@@ -47,50 +67,68 @@ export class Topic {
     }>;
     /**
      * Iterates over the entries. Each is signed by its writer. With a key or several addresses, none is missing or added.
-     * @param {Omit<Query, "topic"> & Read & {follow?: boolean}} [options]
-     * @returns {AsyncGenerator<import("../topic.js").Entry, void>}
+     * @param {Range & Read & {last?: number, offset?: number, writer?: Keys, changes?: boolean, follow?: boolean}} [options]
+     * @returns {AsyncGenerator<Entry, void>}
      */
-    entries({ follow, fresh, signal, from, since, last, offset, writer, changes }?: Omit<Query, "topic"> & Read & {
+    entries(options?: Range & Read & {
+        last?: number;
+        offset?: number;
+        writer?: Keys;
+        changes?: boolean;
         follow?: boolean;
-    }): AsyncGenerator<import("../topic.js").Entry, void>;
+    }, ...args: any[]): AsyncGenerator<Entry, void>;
     /**
-     * Returns the last entry, or null if there is none.
+     * Returns the last entry, or null if there is none. If it is pruned, reading its value throws Refused.
      * @param {Read} [options]
      */
-    last(options?: Read): Promise<import("../topic.js").Entry | null>;
+    last(options?: Read, ...args: any[]): Promise<import("../topic.js").Entry | null>;
     /**
      * Returns who may write, or null if the topic does not exist.
      * @param {Read} [options]
      */
-    policy(options?: Read): Promise<{
+    policy(options?: Read, ...args: any[]): Promise<{
         version: number;
         owner: string;
         writers: string[];
         anybody: boolean;
     } | null>;
     /**
-     * Returns the proof of the whole topic or of its absence, for verifyTopic.
-     * @param {Read} [options]
+     * Returns the proof of a range, or else of the whole topic or of its absence, for verifyTopic.
+     * @param {Range & Read} [options]
      * @returns {Promise<unknown[]>}
      */
-    prove({ fresh, signal }?: Read): Promise<unknown[]>;
+    prove(options?: Range & Read, ...args: any[]): Promise<unknown[]>;
     #private;
 }
 export type Node = import("./nodes.js").Node;
 export type Call = import("./http.js").Call;
 export type Read = import("./client.js").Read;
 export type Query = import("../topic.js").Query;
+export type Entry = import("../topic.js").Entry;
+export type Policy = import("../entry.js").Policy;
+export type Writer = import("./signer.js").Writer;
+export type OpenSigner = import("./signer.js").OpenSigner;
 /**
- * like a Signer
+ * public keys, as a .pub file or a file of several has them
  */
-export type Writer = {
-    publicKey: string;
-    sign: (data: Uint8Array) => Uint8Array | Promise<Uint8Array>;
-};
+export type Keys = string | Uint8Array | ArrayBuffer;
 /**
  * id is the nonce: with the same one, the same entry counts once
  */
 export type Write = {
     id?: string;
     signal?: AbortSignal;
+};
+/**
+ * a text in RFC 3339, or Unix milliseconds
+ */
+export type Time = Date | string | number;
+/**
+ * until is the first time that is left out
+ */
+export type Range = {
+    from?: number;
+    to?: number;
+    since?: Time;
+    until?: Time;
 };

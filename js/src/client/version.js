@@ -1,0 +1,2 @@
+/** That of the daemon with which this library is released. */
+export const version = "0.4.1";

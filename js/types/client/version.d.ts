@@ -1,0 +1,3 @@
+// @ts-nocheck
+/** That of the daemon with which this library is released. */
+export const version: "0.4.1";

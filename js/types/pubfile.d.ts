@@ -1,0 +1,8 @@
+// @ts-nocheck
+/**
+ * Returns all keys in the text or bytes of a file, and at least one.
+ * @param {unknown} file
+ * @returns {Uint8Array[]}
+ * @throws {TypeError}
+ */
+export function publicKeys(file: unknown): Uint8Array[];
