@@ -49,6 +49,8 @@ type Config struct {
 	// Retain says which blocks keep their values; zero means all. Those after Unneeded do too, unless it is nil.
 	Retain   logstore.Retention
 	Unneeded func() uint64
+	// PruneCurrentValues lets the last value of each topic go with its block.
+	PruneCurrentValues bool
 
 	// AllHeaders keeps the follower from going on after headers that its sources have dropped.
 	AllHeaders bool

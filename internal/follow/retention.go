@@ -15,7 +15,9 @@ import (
 // the copy. Followers of this one do not count: nothing is known of them.
 func (f *Follower) newPruner() (*logstore.Pruner, error) {
 	conf := logstore.PrunerConfig{Store: f.store, Retain: f.conf.Retain, Ended: f.conf.Rules.Ended, Log: f.conf.Log, Unneeded: func() uint64 {
-		last := f.unsealer.Height()
+		// The topics replace their current values up to the block that they are asked for, and a proof may be of an older one.
+		height := f.store.Height()
+		last := min(f.unsealer.Height(), height-min(height, f.conf.Retain.Least))
 		if f.conf.Unneeded != nil {
 			last = min(last, f.conf.Unneeded())
 		}

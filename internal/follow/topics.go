@@ -24,5 +24,13 @@ func (f *Follower) newTopics() *topics.Service {
 			}
 			return a, err
 		},
+		AskValues: func(ctx context.Context, peer bft.ID, places []uint64) (entries [][]byte, err error) {
+			data, err := c.Peers[peer].API.RawTopicValues(ctx, places)
+			if err == nil {
+				err = codec.Unmarshal(data, &entries)
+			}
+			return entries, err
+		},
+		PruneCurrent: c.PruneCurrentValues,
 	})
 }

@@ -61,6 +61,9 @@ type Store struct {
 	// PruneAnyway deletes the values of older blocks even if some node of the cluster
 	// may still need them. Default: false.
 	PruneAnyway bool `toml:"prune_anyway"`
+	// PruneCurrentValues deletes the last value of each topic with its block, like any
+	// other. Default: false.
+	PruneCurrentValues bool `toml:"prune_current_values"`
 	// Scrub is how often the whole store is read and checked. Default: 0, which means
 	// seven days.
 	Scrub Duration
@@ -252,6 +255,10 @@ api = %[3]q
 # of keeping up to twice the retention for it. Blocks that fewer than n-f members have are
 # never pruned. Default: false.
 # prune_anyway = false
+
+# The last value of each topic outlives pruning if it has at most 64 KiB. Set this to true
+# to prune it like any other, and to delete those that were kept. Default: false.
+# prune_current_values = false
 
 # How often the whole store is read and checked for corruption, such as "7d" or "36h".
 # Default: "7d".
@@ -514,6 +521,10 @@ api = %q
 # Number of recent blocks whose headers and block certificates are retained, at least 20000. Blocks that
 # have their values always keep them. Not with --tiles. Default: 0, which means all.
 # retain_headers = 0
+
+# The last value of each topic outlives pruning if it has at most 64 KiB. Set this to true
+# to prune it like any other, and to delete those that were kept. Default: false.
+# prune_current_values = false
 
 [access]
 # certificate = "api.crt"

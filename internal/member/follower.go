@@ -259,6 +259,7 @@ func (l *follower) followEra(ctx context.Context, known home.Introduction) error
 	conf := follow.Config{
 		Keys: keys, Rules: ledger.Config{Cluster: r.Cluster, Ended: r.Ended, Quorums: keys.Quorums(), Roster: r.Hash(), Rules: r.Rules, FormerRules: keys.FormerRules()}, Quorum: r.Quorum(),
 		Names: r.Names(), Peers: peers, Links: known.Links, Dir: h.Data(), Log: log, Scrub: time.Duration(settings.Store.Scrub), Retain: retention(settings.Store),
+		PruneCurrentValues: settings.Store.PruneCurrentValues,
 	}
 	for _, n := range r.Nodes {
 		conf.Members = append(conf.Members, n.Key)

@@ -120,7 +120,7 @@ func nodeConfig(h *home.Home) node.Config {
 		Dir:     h.Data(),
 		First:   h.First,
 		Scrub:   time.Duration(h.Config.Store.Scrub),
-		Retain:  retention(h.Config.Store), PruneAnyway: h.Config.Store.PruneAnyway,
+		Retain:  retention(h.Config.Store), PruneAnyway: h.Config.Store.PruneAnyway, PruneCurrentValues: h.Config.Store.PruneCurrentValues,
 		NoDuplicates: h.Config.Peers.NoDuplicates, NoWindowFloor: h.Config.Peers.NoWindowFloor,
 		Limits: mempool.Limits{
 			MaxValue:    h.Config.Limits.MaxValue,

@@ -68,7 +68,8 @@ func TestBytesOfRequests(t *testing.T) {
 		peers.AskTopicsShare.Ask(ctx, record, 0, 1)
 		peers.AskTokenLists.Ask(ctx, record, 0, bft.Hash{})
 		peers.AskBatches.Ask(ctx, record, 0, []bft.Hash{{1}, digest})
-		for kind := range wire.AskBatches + 2 {
+		peers.AskTopicValues.Ask(ctx, record, 0, []uint64{0, 7})
+		for kind := range wire.AskTopicValues + 2 {
 			fmt.Fprintf(&got, "%d costs %v", kind, n.peers.Cost(kind))
 			for _, body := range [][]byte{good[kind], nil, {0xff}} {
 				if answer, err := n.answer(t.Context(), 0, kind, body); err != nil {

@@ -72,8 +72,10 @@ func (n *Node) awaitTopicsWhile(ctx context.Context, expected func() bool) error
 // recoversTopics reports whether this node lacks its topics, and its peers may yet supply them. One that is far behind may be about
 // to need a state transfer.
 func (n *Node) recoversTopics() bool {
-	return n.topics.Enabled() == nil && (n.catchUp.FarBehind() || n.topics.AwaitsRecords() || n.catchUp.FillingTopics())
+	return n.topics.Enabled() == nil && (n.catchUp.FarBehind() || n.topics.AwaitsRecords() || n.topics.AwaitsValues() || n.catchUp.FillingTopics())
 }
+
+var errSilentPeer = errors.New("a peer does not respond")
 
 // wireTopics ties the topics to this node's links and its share of the key.
 func (n *Node) wireTopics() {
@@ -83,10 +85,20 @@ func (n *Node) wireTopics() {
 		Plain: func(d bft.Hash) bool { return n.Mempool.IsPlain(d) }, Certify: n.certifyTopics, Peers: slices.Collect(n.peers.Others()), Faulty: n.quorum.Faulty(),
 		Ask: func(ctx context.Context, peer bft.ID, r topics.Request) (topics.Answer, error) {
 			if !n.peers.Answers(peer) {
-				return topics.Answer{}, errors.New("a peer does not respond")
+				return topics.Answer{}, errSilentPeer
 			}
 			return peers.AskTopics.Ask(ctx, n.peers, peer, r)
 		},
+		AskValues: func(ctx context.Context, peer bft.ID, places []uint64) ([][]byte, error) {
+			if !n.peers.Answers(peer) {
+				return nil, errSilentPeer
+			}
+			return peers.AskTopicValues.Ask(ctx, n.peers, peer, places)
+		},
+		PruneCurrent: c.PruneCurrentValues,
+	})
+	peers.AskTopicValues.Serve(n.peers, func(ctx context.Context, _ bft.ID, places []uint64) ([][]byte, error) {
+		return n.topics.Values(ctx, places, nil)
 	})
 	peers.AskTopics.Serve(n.peers, func(ctx context.Context, _ bft.ID, r topics.Request) (topics.Answer, error) {
 		return n.topics.Answer(ctx, r, nil)

@@ -24,6 +24,7 @@ import (
 	"abad/internal/pace"
 	"abad/internal/replica"
 	"abad/internal/system"
+	"abad/internal/topics"
 	"abad/internal/unseal"
 	"abad/internal/wire"
 	"abad/ledger"
@@ -131,7 +132,7 @@ func (n *Node) wireParts(d *driver) (err error) {
 		Parts: map[string]transfer.Part{"outcomes": n.Outcomes}, Stranded: n.Outcomes.Stranded, RestoreFrom: d.replica.Log().RestoreFrom,
 		Unsealed: func() uint64 { return n.unsealer.Height() },
 		Believable: func(name string, data []byte) bool {
-			return n.Outcomes.Believable(name, data) || n.Attester.Believable(name, data)
+			return n.Outcomes.Believable(name, data) || n.Attester.Believable(name, data) || topics.OwnsMeta(name)
 		},
 	})
 	d.rollback, d.signer, d.mempool, d.catchUp, d.outcomes, d.decider = n.rollback, n.Signer, n.Mempool, n.catchUp, n.Outcomes, n.Outcomes.Decider()

@@ -148,6 +148,7 @@ func TestDescriptionIsTrue(t *testing.T) {
 	l.ask("GET", "/v1/topics", "", 200)
 	l.ask("GET", "/v1/topic-receipts?from=1.0&limit=2", "", 200)
 	l.ask("GET", "/v1/topic-records?from=1", "", 200)
+	l.ask("GET", "/v1/topic-values?places=0,1", "", 200)
 	l.ask("GET", "/v1/beacon/latest", "", 200)
 	l.ask("GET", "/v1/beacons?from=1&to=1&wait=30s", "", 200)
 	l.ask("GET", "/v1/beacons?from=2&to=1", "", 400)

@@ -72,6 +72,7 @@ func (s *Server) table() map[string]methods {
 		topicStreamPath:                   {http.MethodGet: s.getTopicStream},
 		topicReceiptsPath:                 {http.MethodGet: s.getTopicReceipts},
 		"/v1/topic-records":               {http.MethodGet: s.getTopicRecords},
+		"/v1/topic-values":                {http.MethodGet: s.getTopicValues},
 		"/v1/status":                      {http.MethodGet: s.getStatus},
 		"/v1/session":                     {http.MethodPost: bare(s.postSession), http.MethodDelete: bare(s.deleteSession)},
 		"/v1/openapi.json":                {http.MethodGet: bare(s.getDescription)},

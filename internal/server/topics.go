@@ -218,3 +218,25 @@ func (s *Server) getTopicRecords(w *reply, r *http.Request) error {
 	body := codec.Marshal(a)
 	return w.holding(len(body), func() { answerText(w, http.StatusOK, "application/cbor", body) })
 }
+
+// getTopicValues answers a follower.
+func (s *Server) getTopicValues(w *reply, r *http.Request) error {
+	q, err := query(r, "places")
+	if err != nil {
+		return err
+	}
+	var places []uint64
+	for text := range strings.SplitSeq(q.Get("places"), ",") {
+		place, err := strconv.ParseUint(text, 10, 64)
+		if err != nil || len(places) == topics.MaxWanted {
+			return problemf(http.StatusBadRequest, "places=%s: is not 1 to %d numbers with commas between them", short(q.Get("places")), topics.MaxWanted)
+		}
+		places = append(places, place)
+	}
+	entries, err := s.source.Topics().Values(r.Context(), places, s.readersTurn)
+	if err != nil {
+		return err
+	}
+	body := codec.Marshal(entries)
+	return w.holding(len(body), func() { answerText(w, http.StatusOK, "application/cbor", body) })
+}

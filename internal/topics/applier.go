@@ -98,6 +98,9 @@ func (a *applier) show() {
 		if early || st.last.Block > st.Height {
 			return
 		}
+		if a.shown == nil {
+			pace.Wake(a.sweep)
+		}
 		a.shown, a.fetching = &view{st, st.last, st.Height, st.Versions, st.Since, st.Unchecked > 0, a.fail}, false
 		if prunable {
 			a.durable = checkpoint{st.Height, st.last.Records}

@@ -29,7 +29,8 @@ var (
 // database is LevelDB behind a buffer of writes. It has no files before the first flush. Badger will not do here: the index
 // needs its tables merged, and package store says why badger must not.
 type database struct {
-	dir string
+	dir     string
+	options *opt.Options
 
 	mu     sync.RWMutex
 	files  *leveldb.DB       // nil: there are none yet
@@ -45,10 +46,14 @@ var options = opt.Options{
 	Filter: filter.NewBloomFilter(10), Compression: opt.NoCompression, Strict: opt.DefaultStrict | opt.StrictManifest,
 }
 
-func openDatabase(dir string, exists bool) (d *database, err error) {
-	d = &database{dir: dir, recent: map[string][]byte{}}
+func openDatabase(dir string, exists bool) (*database, error) {
+	return openDatabaseWith(dir, exists, &options)
+}
+
+func openDatabaseWith(dir string, exists bool, o *opt.Options) (d *database, err error) {
+	d = &database{dir: dir, options: o, recent: map[string][]byte{}}
 	if exists {
-		d.files, err = leveldb.OpenFile(dir, &options)
+		d.files, err = leveldb.OpenFile(dir, o)
 	}
 	return d, classify(err)
 }
@@ -124,7 +129,7 @@ func (d *database) flush() error {
 	files := d.files
 	if files == nil {
 		var err error
-		if files, err = leveldb.OpenFile(d.dir, &options); err != nil {
+		if files, err = leveldb.OpenFile(d.dir, d.options); err != nil {
 			return classify(err)
 		}
 		d.mu.Lock()

@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"sync"
 	"time"
 
 	"abad/api"
@@ -158,7 +159,7 @@ type Read struct {
 	Turn   Turn
 	// Room learns about how many bytes each item of a page has, and reports whether another may follow. Nil: always.
 	Room func(bytes int) bool
-	// Replace returns what the page has in place of an entry's value. Nil: the value.
+	// Replace returns what the page has in place of a value that is in the log. Nil: the value.
 	Replace func(api.TopicEntry) []byte
 }
 
@@ -220,17 +221,23 @@ func (s *Service) page(v view, q api.TopicQuery, p *proof.TopicProof, read Read)
 		return page, err
 	}
 	limit, size, values := min(cmp.Or(q.Limit, api.MaxEntries), api.MaxEntries), 0, s.conf.Reader.NewCursor()
+	kept := sync.OnceValues(func() (*topic.Signed, error) { return s.keptEntry(q.Topic) })
 	for room := true; room && !page.End() && len(page.Entries) < limit && size < pageBytes && values.Work() < pageWork; {
 		r, err := v.state.record(list.ID, page.Offset+uint64(len(page.Entries)))
 		if err != nil {
 			return page, err
 		}
-		e, err := entryOf(r, values)
+		signed, err := loggedEntry(r, values)
+		pruned := errors.Is(err, logstore.ErrPruned)
+		if pruned {
+			signed, err = s.prunedEntry(v, r, page.Offset+uint64(len(page.Entries))+1 == list.Count, kept)
+		}
 		if err != nil {
 			return page, err
 		}
+		e := entryOf(r, signed)
 		policy := len(e.Policy.Encode())
-		if size += len(e.Value) + policy; read.Replace != nil {
+		if size += len(e.Value) + policy; read.Replace != nil && !pruned {
 			e.Value = read.Replace(e)
 		}
 		page.Entries, room = append(page.Entries, e), read.room(len(e.Header)+len(e.Value)+len(e.Signature)+policy)
@@ -242,22 +249,48 @@ func (s *Service) page(v view, q api.TopicQuery, p *proof.TopicProof, read Read)
 	return page, v.proveRange(list, page.Offset, len(page.Entries), p)
 }
 
-// entryOf adds what the log has to a record.
-func entryOf(r topictree.Record, values *logstore.Cursor) (api.TopicEntry, error) {
-	e := r.Entry()
+// loggedEntry reads the entry of a record from the log.
+func loggedEntry(r topictree.Record, values *logstore.Cursor) (*topic.Signed, error) {
 	v, err := values.At(r.Block, r.Index)
-	if errors.Is(err, logstore.ErrPruned) {
-		return e, nil
-	} else if err != nil {
-		return e, err
+	if err != nil {
+		return nil, err
 	}
 	signed, err := topic.Parse(bytes.Clone(v.Payload))
 	if err != nil || signed.Digest() != r.Digest {
-		return e, fmt.Errorf("%w: the log has another value at %d.%d", errDamaged, r.Block, r.Index)
+		return nil, fmt.Errorf("%w: the log has another value at %d.%d", errDamaged, r.Block, r.Index)
 	}
-	e.Header, e.Value = signed.Split()
-	e.Pruned, e.Signature = false, signed.Armor()
-	return e, nil
+	return signed, nil
+}
+
+// prunedEntry returns the entry of a record if it is the one that is kept, or else nil. A current value is not called pruned while
+// it may be about to arrive. last says that the record ends its list.
+func (s *Service) prunedEntry(v view, r topictree.Record, last bool, kept func() (*topic.Signed, error)) (*topic.Signed, error) {
+	awaited := last && s.AwaitsValues() // first, because the value may arrive in between
+	signed, trouble := kept()
+	if signed != nil && isCurrent(r, signed) {
+		return signed, nil
+	}
+	if trouble == nil && awaited {
+		trouble = fmt.Errorf("%w: %v", ErrUnavailable, errValuesAwaited)
+	}
+	if trouble == nil || !last || r.Outcome != api.EntryAppended {
+		return nil, nil
+	}
+	entries, err := v.state.list(v.Root, topictree.Entries(r.Topic))
+	if err != nil || entries.Count > r.Count {
+		return nil, err
+	}
+	return nil, trouble
+}
+
+// entryOf adds its entry to a record, unless that is nil.
+func entryOf(r topictree.Record, signed *topic.Signed) api.TopicEntry {
+	e := r.Entry()
+	if signed != nil {
+		e.Header, e.Value = signed.Split()
+		e.Pruned, e.Signature = false, signed.Armor()
+	}
+	return e
 }
 
 // WaitEntries waits until the answer to a query has an entry.

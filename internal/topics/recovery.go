@@ -266,12 +266,22 @@ type backupChunk struct {
 	Height  uint64   `cbor:"2,keyasint,omitempty"`
 }
 
-// Export gives the journal up to a block, as meta records for a backup. A node keeps them only if abad reopen makes it believe
-// the backup. Then no peer may be left to ask.
+// Export gives the journal up to a block and the current values, as meta records for a backup. A node keeps the journal only if
+// abad reopen makes it believe the backup. Then no peer may be left to ask.
 func (s *Service) Export(height uint64, put func(store.Meta) error) error {
 	if s.Enabled() != nil {
 		return nil
 	}
+	// The sweep waits, or it might replace a value by one that is after the backup.
+	s.update(func() { s.keeping.exports++ })
+	defer s.update(func() { s.keeping.exports-- })
+	if err := s.exportJournal(height, put); err != nil {
+		return err
+	}
+	return s.exportValues(put)
+}
+
+func (s *Service) exportJournal(height uint64, put func(store.Meta) error) error {
 	awaited := s.AwaitsRecords()
 	err := s.read(context.Background(), min(height, s.conf.Reader.First()-1), func(v view) error {
 		end, err := search(v.Records, func(i uint64) (bool, error) {

@@ -47,8 +47,9 @@ func newRig(t *testing.T) *rig {
 	r, disk, keys := &rig{t: t}, testnet.OpenStore(t), logstore.Keys{Present: group.PublicKey(), Rules: topic.Rules}
 	r.config = Config{
 		Store: disk, Dir: t.TempDir(), Cluster: testCluster, Keys: keys, Log: slog.New(slog.NewTextHandler(r, nil)), Stopped: store.ErrClosed,
-		Reader: logstore.NewReader(logstore.ReaderConfig{Store: disk, Keys: keys, Height: disk.Height, Wait: r.grown.Wait}),
-		Plain:  func(bft.Hash) bool { return false },
+		Reader:    logstore.NewReader(logstore.ReaderConfig{Store: disk, Keys: keys, Height: disk.Height, Wait: r.grown.Wait}),
+		Plain:     func(bft.Hash) bool { return false },
+		AskValues: func(context.Context, bft.ID, []uint64) ([][]byte, error) { return nil, errors.New("unknown request") },
 		Certify: func(_ context.Context, head proof.TopicHead) ([]byte, error) {
 			if r.silent.Load() {
 				return nil, ErrUnsigned
@@ -114,6 +115,9 @@ func (r *rig) grow(entries ...*topic.Signed) {
 // prune drops all values that the service allows, except those of so many blocks.
 func (r *rig) prune(keep uint64) {
 	height := r.config.Store.Height()
+	r.Prunable(height - min(height, keep)) // the keeper begins
+	time.Sleep(2 * sweepPause)
+	synctest.Wait()
 	r.drop(r.Prunable(height - min(height, keep)))
 }
 

@@ -9,6 +9,7 @@
 //	heads.go     gets the cluster's signature of the root
 //	rebuild.go   the way back from a damaged index, by its own records; aside.go keeps and reads it
 //	recovery.go  the way back without those records: from any peer, or from a backup
+//	current.go   the values that outlive pruning; keeper.go copies them from the log, and supply.go from peers and backups
 //
 // Each entry with a good signature gets a record in the journal, whether it counts or not, and all else follows from that
 // list. The signed root covers it. So a copy that lacks blocks takes records from anybody, and needs no snapshot.
@@ -66,6 +67,10 @@ type Config struct {
 	Ask   func(context.Context, bft.ID, Request) (Answer, error)
 	// Faulty is how many of the Peers may never answer.
 	Faulty int
+	// AskValues has one of the Peers call [Service.Values]. It need not check the answer.
+	AskValues func(context.Context, bft.ID, []uint64) ([][]byte, error)
+	// PruneCurrent lets the current values go with their blocks.
+	PruneCurrent bool
 }
 
 // checkpoint says that the journal has so many records after a block, and that they are durable. It is in the store, so that a log
@@ -91,6 +96,7 @@ type Service struct {
 	changed pace.Broadcast // of what mu guards
 	wanted  chan struct{}  // capacity 1: somebody waits for a newer head
 	scrub   chan struct{}  // capacity 1
+	sweep   chan struct{}  // capacity 1: the keeper has work
 	door    chan struct{}  // has a token for each request whose signatures are being verified
 	present string         // the cluster's key
 
@@ -115,6 +121,7 @@ type Service struct {
 	forgone    bool      // all peers but f have long answered without them, so readiness no longer waits
 	known      uint64    // the journal has at least so many records
 	offered    uint64    // a peer has offered the records up to this block, and there was no room
+	keeping    keeping
 
 	saving    sync.Mutex
 	saved     checkpoint
@@ -124,7 +131,7 @@ type Service struct {
 // New reads nothing yet, see [Service.Run].
 func New(conf Config) *Service {
 	s := &Service{conf: conf, wanted: make(chan struct{}, 1), scrub: make(chan struct{}, 1), door: make(chan struct{}, max(1, runtime.GOMAXPROCS(0)/2))}
-	s.nowhere = len(conf.Peers) == 0
+	s.nowhere, s.sweep = len(conf.Peers) == 0, make(chan struct{}, 1)
 	if s.Enabled() == nil {
 		s.present = conf.Keys.Present.String()
 	}
@@ -162,6 +169,9 @@ func (s *Service) Run(ctx context.Context) {
 		return
 	}
 	defer s.update(func() { s.stopped = true })
+	var keeper sync.WaitGroup
+	defer keeper.Wait()
+	keeper.Go(func() { s.keepValues(ctx) })
 	for pauses := (pace.Backoff{Min: 20 * time.Millisecond, Max: 30 * time.Second}); ; {
 		began, err := time.Now(), s.runOpen(ctx)
 		if ctx.Err() != nil {
@@ -269,7 +279,19 @@ func (s *Service) Prunable(height uint64) uint64 {
 		return height
 	}
 	s.mu.Lock()
-	durable, lost, nowhere := s.durable, errors.Is(s.trouble, errNoSource) || s.fetching, s.nowhere
+	durable, lost := s.durable, errors.Is(s.trouble, errNoSource) || s.fetching
+	blind := s.shown == nil && lost || s.shown != nil && s.shown.unchecked
+	s.mu.Unlock()
+	if height = s.recordedUpTo(height, durable, lost); blind { // the keeper has no records to go by, and will ask the peers
+		return height
+	}
+	return max(s.keptUpTo(height, durable.Records), min(height, s.lastWithout()))
+}
+
+// recordedUpTo returns the last block up to a height that is not needed for its records.
+func (s *Service) recordedUpTo(height uint64, durable checkpoint, lost bool) uint64 {
+	s.mu.Lock()
+	nowhere := s.nowhere
 	full, offered := errors.Is(s.trouble, errNoRoom), s.offered
 	corrupt := errors.Is(s.trouble, store.ErrCorrupt)
 	s.mu.Unlock()
@@ -331,15 +353,16 @@ func (s *Service) keepScrubbing(ctx context.Context, x index) error {
 			}
 			after = keys[step-1]
 		}
+		s.scrubValues(ctx)
 	}
 }
 
-// Status returns nil if the log has no topics yet. The check is there while missing records are awaited.
+// Status returns nil if the log has no topics yet. The check is there while missing records or values are awaited.
 func (s *Service) Status() (status *api.TopicStatus, checks []api.ReadyCheck) {
 	if s.Enabled() != nil {
 		return nil, nil
 	}
-	awaited := s.AwaitsRecords()
+	awaited, valuesAwaited := s.AwaitsRecords(), s.AwaitsValues()
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	status = new(api.TopicStatus)
@@ -356,6 +379,11 @@ func (s *Service) Status() (status *api.TopicStatus, checks []api.ReadyCheck) {
 	} else if awaited {
 		trouble = cmp.Or(trouble, errAwaited)
 		checks = append(checks, api.ReadyCheck{Name: "topics", Text: "topics are unavailable: " + errAwaited.Error()})
+	} else if valuesAwaited {
+		checks = append(checks, api.ReadyCheck{Name: "topics", Text: "topics are incomplete: " + errValuesAwaited.Error()})
+	}
+	if trouble == nil && s.keeping.trouble != nil {
+		trouble = fmt.Errorf("their current values cannot be stored: %w", s.keeping.trouble)
 	}
 	if trouble != nil {
 		status.Trouble = trouble.Error()

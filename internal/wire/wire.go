@@ -48,6 +48,7 @@ const (
 	AskTopicsShare  byte = 27
 	AskTokenLists   byte = 28
 	AskBatches      byte = 29
+	AskTopicValues  byte = 30
 )
 
 // BlockRequest asks for certified blocks from a height on.

@@ -61,9 +61,10 @@ var (
 	AskClaim   = Request[string, handover.Claim]{wire.AskClaim, handover.MaxClaim, readCost, ""}
 	AskLocks   = Request[string, handover.Claim]{wire.AskLocks, handover.MaxClaim, readCost, ""} // as release 9eec08bf answers
 
-	// Package node sends and serves these for package topics. The share is of the head of a height.
+	// Package node sends and serves these for package topics. The share is of the head of a height, and values are named by their places in the journal.
 	AskTopics      = Request[topics.Request, topics.Answer]{wire.AskTopics, topics.MaxAnswer, 10 * time.Millisecond, "request for the records of topics: "}
 	AskTopicsShare = Request[uint64, []byte]{wire.AskTopicsShare, coin.SignatureSize, signCost, "request to sign the topics: "}
+	AskTopicValues = Request[[]uint64, [][]byte]{wire.AskTopicValues, topics.MaxAnswer, 10 * time.Millisecond, "request for the values of topics: "}
 
 	// Package node sends and serves this. The body is the hash of the asking node's lists, and the limit depends on n.
 	AskTokenLists = Request[bft.Hash, [][]byte]{wire.AskTokenLists, 0, time.Millisecond, "request for the lists of tokens: "}
