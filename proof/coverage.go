@@ -39,15 +39,15 @@ type ProvedTopic struct {
 func CheckTopic(key *coin.PublicKey, pages iter.Seq2[api.TopicPage, error], checked func(api.TopicPage) error) (t ProvedTopic, err error) {
 	return CheckRange(key, Range{}, func(yield func(Page, error) bool) {
 		pages(func(page api.TopicPage, err error) bool { return yield(Page{TopicPage: page}, err) })
-	}, checked)
+	}, func(page api.TopicPage, _ ProvedTopic) error { return checked(page) })
 }
 
 // CheckRange is like [CheckTopic], but also verifies the proof of a range.
 //
 // Unless wanted is zero, the proof must have all entries of that range, and may have more. Otherwise the result says
 // what the proof covers, which its maker has chosen. The pages that checked gets have only the entries and changes in
-// the result's Range.
-func CheckRange(key *coin.PublicKey, wanted Range, pages iter.Seq2[Page, error], checked func(api.TopicPage) error) (t ProvedTopic, err error) {
+// the result's Range. It also gets the result so far, which is not proved yet.
+func CheckRange(key *coin.PublicKey, wanted Range, pages iter.Seq2[Page, error], checked func(api.TopicPage, ProvedTopic) error) (t ProvedTopic, err error) {
 	if key == nil {
 		return t, errors.New("a proof cannot be checked without the cluster's key")
 	} else if err := wanted.Check(); err != nil {
@@ -85,7 +85,8 @@ func CheckRange(key *coin.PublicKey, wanted Range, pages iter.Seq2[Page, error],
 		if page.Changes && changes.items == len(page.Entries) && changes.before != nil {
 			t.InitialPolicy, t.Policy = changes.before.Policy, changes.before.Policy
 		}
-		if err := checked(t.count(page.TopicPage)); err != nil {
+		within := t.count(page.TopicPage)
+		if err := checked(within, t); err != nil {
 			return t, err
 		}
 	}

@@ -37,7 +37,7 @@ func judgeRange(key *coin.PublicKey, document []byte) (got verdict, err error) {
 				return
 			}
 		}
-	}, func(page api.TopicPage) error {
+	}, func(page api.TopicPage, _ ProvedTopic) error {
 		for _, e := range page.Entries {
 			if page.Changes {
 				got.Changes++

@@ -19,22 +19,28 @@ import (
 
 func proofCommand() *cli.Command {
 	return &cli.Command{
-		Name:      "proof",
-		Usage:     "print the inclusion proof of a value",
-		UsageText: "abad proof [OPTIONS] ID\nabad proof [OPTIONS] BLOCK.INDEX\nabad proof [OPTIONS] --topic NAME [NUMBER]",
+		Name:  "proof",
+		Usage: "print the inclusion proof of a value",
+		UsageText: "abad proof [OPTIONS] ID\nabad proof [OPTIONS] BLOCK.INDEX\nabad proof [OPTIONS] --topic NAME [NUMBER]\n" +
+			"abad proof [OPTIONS] --topic NAME [--from NUMBER | --since TIME] [--to NUMBER | --until TIME | --limit N]",
 		Description: "Prints the proof as JSON. Anyone who has the proof and the cluster's public key can check it offline\n" +
 			"with abad verify. With --key, the proof is verified before it is printed. The proof of a sealed\n" +
 			"value includes its opening, which reveals the plaintext.\n\n" +
 			"An argument such as 12.3 is tried as an id first, and then as a position. Use --at to force a\n" +
 			"position.\n\n" +
 			"With --topic, it prints JSON Lines that prove all entries of the topic and that there are no others,\n" +
-			"or that the topic does not exist. With NUMBER, it proves only that entry.\n\n" +
+			"or that the topic does not exist. With NUMBER, it proves only that entry. With a range, such as\n" +
+			"--since and --until, it proves all entries of that range, and has no other values. The range must have\n" +
+			"ended: there must be a block that is no older than --until. It warns if pruned values are missing.\n\n" +
 			"A follower that runs with --tiles also serves proofs in the tlog format (c2sp.org/tlog-proof), which\n" +
 			"transparency log tools can verify. These proofs do not contain the value.\n\n" +
 			"Examples:\n   abad proof 1f0e...9c > proof.json\n   abad proof --key cluster.toml --at 12.3\n" +
-			"   abad proof --api 7700 --format tlog 1f0e...9c > value.tlog-proof\n   abad proof --topic audit > audit.proof",
+			"   abad proof --api 7700 --format tlog 1f0e...9c > value.tlog-proof\n   abad proof --topic audit > audit.proof\n" +
+			"   abad proof --topic audit --since 2027-01-01 --until 2027-02-01 > january.proof",
 		Flags: []cli.Flag{
-			apiFlag(), keyFlag(), freshFlag(), topicFlag("prove the topic `NAME`, or one of its entries"),
+			apiFlag(), keyFlag(), freshFlag(), topicFlag("prove the topic `NAME`, a range of it, or one of its entries"),
+			fromFlag(), toFlag(), sinceFlag(), untilFlag(),
+			&cli.IntFlag{Name: "limit", Usage: "with --topic, end the range after at most `N` entries", DefaultText: "no limit"},
 			&cli.BoolFlag{Name: "at", Usage: "treat the argument as a position, not as an id"},
 			&cli.StringFlag{Name: "format", Value: "json", Usage: "`FORMAT` of the proof: json or tlog"},
 			&cli.BoolFlag{Name: "json", Usage: "same as --format json"},
@@ -86,6 +92,9 @@ func (name valueArg) explain(err error) error {
 }
 
 func printProof(c *cli.Context) error {
+	if err := checkTopicFlags(c, append([]string{"limit"}, rangeFlagNames...), nil); err != nil {
+		return err
+	}
 	if c.IsSet("topic") && (c.Bool("at") || c.String("format") != "json") {
 		return usagef("--topic cannot be combined with --at, or with a --format other than json")
 	} else if c.IsSet("topic") {

@@ -25,6 +25,7 @@ type entryPrinter struct {
 	out           *bufio.Writer
 	json          bool
 	names         signers
+	gone          string // the word for a value that is not there
 	count, pruned int
 }
 
@@ -35,7 +36,7 @@ type namedEntry struct {
 }
 
 func newEntryPrinter(c *cli.Context) *entryPrinter {
-	return &entryPrinter{out: bufio.NewWriter(c.App.Writer), json: c.Bool("json")}
+	return &entryPrinter{out: bufio.NewWriter(c.App.Writer), json: c.Bool("json"), gone: "pruned"}
 }
 
 // print marks a pruned value like a sealed one, so that no value can look like it: see [content].
@@ -44,7 +45,7 @@ func (p *entryPrinter) print(entries ...api.TopicEntry) error {
 		value := plain(e.Value)
 		if p.count++; e.Pruned {
 			p.pruned++
-			value += " pruned"
+			value += " " + p.gone
 		}
 		if p.json {
 			_ = json.NewEncoder(p.out).Encode(namedEntry{e, p.names[e.Writer]}) // Flush has the error

@@ -1,14 +1,9 @@
 package main
 
 import (
-	"bytes"
 	"cmp"
-	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
-	"iter"
-	"regexp"
 	"slices"
 
 	"github.com/urfave/cli/v2"
@@ -19,11 +14,38 @@ import (
 	"abad/internal/codec"
 	"abad/internal/text"
 	"abad/proof"
-	"abad/topic"
 )
+
+// provedRange reads the flags that make abad proof prove a range.
+func provedRange(c *cli.Context) (proof.Range, error) {
+	r, err := parseRange(c)
+	switch {
+	case err != nil:
+	case c.NArg() > 0 && (r != entryRange{} || c.IsSet("limit")):
+		err = usagef("NUMBER selects one entry, so it cannot be combined with a range")
+	case c.IsSet("limit") && (c.IsSet("to") || c.IsSet("until")):
+		err = usagef("--limit sets the end, so it cannot be combined with --to or --until")
+	case c.IsSet("limit") && c.Int("limit") < 1:
+		err = usagef("--limit: a range has at least 1 entry")
+	default:
+		return checkedRange(r)
+	}
+	return proof.Range{}, err
+}
+
+func checkedRange(r entryRange) (proof.Range, error) {
+	if err := proof.Range(r).Check(); err != nil {
+		return proof.Range{}, usageError{err}
+	}
+	return proof.Range(r), nil
+}
 
 func printTopicProof(c *cli.Context) error {
 	q, err := entryQuery(c)
+	if err != nil {
+		return err
+	}
+	r, err := provedRange(c)
 	if err != nil {
 		return err
 	}
@@ -38,32 +60,82 @@ func printTopicProof(c *cli.Context) error {
 			page, err := entryPage(c, node, t, q)
 			if err != nil {
 				return err
+			} else if page.Entries[0].Pruned {
+				warnOfMissing(c, 1)
 			}
 			return printJSON(c, page)
 		}
-		show, height := progress(c.App.ErrWriter), uint64(0)
-		var page api.TopicPage
-		for _, q.Changes = range []bool{false, true} {
-			height = page.Height
-			for page, err = range node.TopicPages(c.Context, q) {
-				show("")
-				if err = cmp.Or(err, t.checkHead(page)); err == nil {
-					err = printJSON(c, page)
-				}
-				if err != nil {
-					return err
-				} else if !page.End() {
-					show("abad: %d of %d entries", page.Offset+uint64(len(page.Entries)), page.Count)
-				}
+		if c.IsSet("limit") {
+			if r.To, err = lastWithin(c, node, api.TopicQuery{Topic: q.Topic, From: r.From, Since: r.Since, Limit: 1}); err != nil {
+				return err
 			}
 		}
-		if page.Height < height {
-			return hintf(errors.New("the proof is incomplete: the changes of the policy came from a node that is behind"), "run the command again")
-		} else if page.Count == 0 {
-			fmt.Fprintf(c.App.ErrWriter, "abad: this proves that there is no topic %q up to block %d\n", q.Topic, height)
-		}
-		return nil
+		return printPages(c, node, t, q.Topic, r)
 	})
+}
+
+// lastWithin returns the number of the last of --limit entries that answer a query, or 0 if there are none.
+func lastWithin(c *cli.Context, node *client.Client, q api.TopicQuery) (uint64, error) {
+	page, err := node.TopicPage(c.Context, q)
+	if err != nil || len(page.Entries) == 0 {
+		return 0, err
+	}
+	return min(page.Offset+uint64(c.Int("limit")), page.Count), nil
+}
+
+// printPages prints the proof of a range, or of a whole topic.
+func printPages(c *cli.Context, node *client.Client, t trust, name string, r proof.Range) error {
+	show := progress(c.App.ErrWriter)
+	var entries, last api.TopicPage
+	var all, missing uint64
+	for page, err := range node.ProveTopic(c.Context, name, r) {
+		show("")
+		if errors.Is(err, proof.ErrUnfinished) && r.To > 0 {
+			return hintf(err, "without --to, the proof goes up to the last entry; if this node may be behind, use --fresh")
+		} else if errors.Is(err, proof.ErrUnfinished) {
+			return hintf(err, "without --until, the proof goes up to the last block. An idle cluster makes no blocks: once that time has passed, submit any value, and try again with --fresh")
+		} else if err = cmp.Or(err, t.checkHead(page.TopicPage)); err != nil {
+			return err
+		} else if err := printJSON(c, page); err != nil {
+			return err
+		}
+		if last = page.TopicPage; page.Changes {
+			continue
+		}
+		entries = last
+		for _, e := range page.Entries {
+			if entryRange(r).endsBefore(e) {
+				break
+			} else if all++; e.Pruned {
+				missing++
+			}
+		}
+		if !page.End() && r.IsZero() {
+			show("abad: %d of %d entries", all, page.Count)
+		} else if !page.End() {
+			show("abad: %d entries", all)
+		}
+	}
+	switch {
+	case last.Count == 0:
+		fmt.Fprintf(c.App.ErrWriter, "abad: this proves that there is no topic %q up to block %d\n", name, entries.Height)
+	case all == 0 && !r.IsZero():
+		fmt.Fprintf(c.App.ErrWriter, "abad: this proves that the topic has no entries %v\n", r)
+	case missing > 0:
+		warnOfMissing(c, missing)
+	}
+	return nil
+}
+
+func warnOfMissing(c *cli.Context, n uint64) {
+	fmt.Fprintf(c.App.ErrWriter, "abad: warning: %s, so abad verify accepts it only with --allow-missing; list a node or a follower that keeps all blocks in --api\n", valuesMissing(n))
+}
+
+func valuesMissing(n uint64) string {
+	if n == 1 {
+		return "1 value is missing from this proof"
+	}
+	return fmt.Sprintf("%d values are missing from this proof", n)
 }
 
 // getsProofs reports whether enough nodes confirm the cluster's key. Then a faulty one cannot spoil the proof with another.
@@ -112,118 +184,4 @@ func (t trust) checkHead(page api.TopicPage) error {
 		return hintf(fmt.Errorf("%w: it is of block %d in era %d, which a forced restart has dropped (step: %s)", proof.ErrInvalid, h.Epoch, h.Era, proof.StepBlock), "get a new proof from a node")
 	}
 	return nil
-}
-
-// topicPage matches the beginning of the proof of a topic, and of no other.
-var topicPage = regexp.MustCompile(`"(entries|offset)"\s*:`)
-
-// maxCommas is twice what a client takes in a page. Each can cost the memory of an entry.
-const maxCommas = 1 << 17
-
-// pagesIn iterates over JSON documents, on a line each or not. It has only one in memory.
-func pagesIn(in io.Reader) iter.Seq2[api.TopicPage, error] {
-	return func(yield func(api.TopicPage, error) bool) {
-		limited := &io.LimitedReader{R: text.NewReader(in)}
-		for d, n := json.NewDecoder(limited), 1; ; n++ {
-			var data json.RawMessage
-			var page api.TopicPage
-			limited.N = maxProofFile
-			err := d.Decode(&data)
-			switch {
-			case limited.N == 0 || bytes.Count(data, []byte{','}) > maxCommas:
-				err = errors.New("it is too large")
-			case err == io.EOF:
-				return
-			case err == nil:
-				err = cmp.Or(checkPageMembers(data), text.JSON(data, &page))
-			}
-			if err != nil {
-				err = fmt.Errorf("page %d of the proof: %w", n, err)
-			}
-			if !yield(page, err) || err != nil {
-				return
-			}
-		}
-	}
-}
-
-// checkPageMembers is [checkMembers] for a page, its entries and their policies. What does not decode fails later.
-func checkPageMembers(data []byte) error {
-	var page struct{ Entries []json.RawMessage }
-	_ = json.Unmarshal(data, &page)
-	err := checkMembers(data)
-	for _, entry := range page.Entries {
-		var e struct{ Policy json.RawMessage }
-		_ = json.Unmarshal(entry, &e)
-		err = cmp.Or(err, checkMembers(entry), checkMembers(e.Policy))
-	}
-	return err
-}
-
-// topic prints the entries of a proof as they are checked, and then says what it proves.
-func (v verifier) topic(in io.Reader) error {
-	p, wanted := newEntryPrinter(v.Context), v.String("topic")
-	if v.given {
-		p.out.Reset(io.Discard)
-	}
-	var read api.TopicPage
-	var last api.TopicEntry
-	pages := func(yield func(api.TopicPage, error) bool) {
-		pagesIn(in)(func(page api.TopicPage, err error) bool { read = page; return yield(page, err) })
-	}
-	t, err := proof.CheckTopic(v.trust.key, pages, func(page api.TopicPage) error {
-		if wanted != "" && page.Topic != wanted {
-			return fmt.Errorf("the proof is of the topic %q, not of %q", page.Topic, wanted)
-		} else if err := v.trust.checkHead(page); err != nil || page.Changes || len(page.Entries) == 0 {
-			return err
-		}
-		last = page.Entries[len(page.Entries)-1]
-		return p.print(page.Entries...)
-	})
-	switch {
-	case ofAnotherKey(err): // say which
-		q := api.TopicQuery{Topic: read.Topic, Changes: read.Changes, Offset: read.Offset}
-		return cmp.Or(v.trust.check(func(key *coin.PublicKey) error { return (&proof.TopicChecker{Key: key, Query: q}).Check(read) }), err)
-	case err != nil:
-		return err
-	case wanted != "" && !t.Complete:
-		return hintf(fmt.Errorf("the proof is only of entry %d, and --topic demands the whole topic", last.Number), "abad proof --topic %s prints that proof", wanted)
-	case v.given && p.count != 1:
-		return hintf(fmt.Errorf("the proof has %d entries, so it cannot be compared with one value", p.count), "abad proof --topic %s NUMBER proves a single entry", t.Name)
-	case v.given && last.Pruned:
-		return fmt.Errorf("the value of entry %d was pruned, so the proof cannot show that it is yours", last.Number)
-	case v.given && !bytes.Equal(v.value, last.Value):
-		return v.respelt(fmt.Errorf("%w: entry %d has another value (step: %s)", proof.ErrInvalid, last.Number, proof.StepValue), last.Value)
-	}
-	p.warnOfPruned(v.App.ErrWriter, true)
-	return v.sayTopic(t, last)
-}
-
-// sayTopic says what is proved. With --json that is the last line.
-func (v verifier) sayTopic(t proof.ProvedTopic, last api.TopicEntry) error {
-	until, errs := "before the first block", v.App.ErrWriter
-	if t.Header.Epoch > 0 {
-		until = fmt.Sprintf("up to block %d (%s)", t.Header.Epoch, blockTime(t.Header.Time))
-	}
-	switch {
-	case !t.Complete:
-		fmt.Fprintf(errs, "entry %d of the topic %q is in the cluster with this key, written by %s\n", last.Number, t.Name, last.Writer.Fingerprint())
-		fmt.Fprintf(errs, "%s the topic's count is %d; the proof shows no other entry\n", until, t.Count)
-	case t.Policy == nil:
-		fmt.Fprintf(errs, "the cluster with this key has no topic %q %s\n", t.Name, until)
-	default:
-		fmt.Fprintf(errs, "this is the whole topic %q of the cluster with this key, %s\n", t.Name, until)
-		fmt.Fprintf(errs, "its count is %d, and its owner is %s\n", t.Count, t.Policy.Owner.Fingerprint())
-	}
-	if !v.Bool("json") {
-		return nil
-	}
-	return printJSON(v.Context, struct {
-		Topic    string        `json:"topic"`
-		Block    uint64        `json:"block"`
-		Time     uint64        `json:"time"`
-		Count    uint64        `json:"count"`
-		Complete bool          `json:"complete"`
-		Policy   *topic.Policy `json:"policy,omitempty"`
-	}{t.Name, t.Header.Epoch, t.Header.Time, t.Count, t.Complete, t.Policy})
 }

@@ -128,12 +128,18 @@ func TestPrunedEntries(t *testing.T) {
 		t.Fatal(err)
 	}
 	for line, want := range map[string]string{
-		"log --topic t": "only the node's word", "log --topic t --key " + key: "writers are proved", "verify --proof proof --key " + key: "writers are proved",
+		"log --topic t": "only the node's word", "log --topic t --key " + key: "writers are proved",
 	} {
 		if said := succeed(t, line); !strings.Contains(said, ` "" pruned`+"\n") || !strings.Contains(said, want) {
 			t.Errorf("abad %s: %s", line, said)
 		}
 	}
+	for _, line := range []string{"proof --topic t", "proof --topic t 1", "proof --topic t --to 1"} {
+		if said := succeed(t, line+" --key "+key); !strings.Contains(said, "abad: warning: 1 value is missing from this proof") {
+			t.Errorf("abad %s: %s", line, said)
+		}
+	}
+	fail(t, "verify --proof proof --key "+key, "abad: error: 1 value is missing from this proof")
 	fail(t, "get --topic t", "^abad: error: the value of entry 1 .* was pruned")
 	fail(t, "verify --proof proof pruned --key "+key, "cannot show that it is yours")
 }
@@ -175,7 +181,9 @@ func TestSavedTopicProofs(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	for i, content := range []string{clean, pretty, windows, string(wide)} {
+	array := "[" + strings.Replace(clean, "\n", ",", 1) + "]"
+	prettyArray := "\ufeff\r\n[\r\n" + strings.Replace(windows[len("\ufeff"):], "}\r\n{", "},\r\n{", 1) + "]\r\n"
+	for i, content := range []string{clean, pretty, windows, string(wide), array, prettyArray} {
 		save(content)
 		if got := succeed(t, verify); i == 0 {
 			want = got
@@ -183,8 +191,14 @@ func TestSavedTopicProofs(t *testing.T) {
 			t.Errorf("file %d gives %s, not %s", i, got, want)
 		}
 	}
-	save(`{"entries":[` + strings.Repeat("{},", maxCommas+1) + "{}]}")
-	fail(t, verify, "too large")
+	large := `{"entries":[` + strings.Repeat("{},", maxCommas+1) + "{}]}"
+	for content, want := range map[string]string{
+		large: "too large", "[" + large + "]": "too large", array + clean: "something follows the array",
+		array[:len(array)-1]: "page 3 of the proof", array[:len(array)-1] + ",": "page 3 of the proof",
+	} {
+		save(content)
+		fail(t, verify, want)
+	}
 }
 
 func TestTopicsOfAnOldCluster(t *testing.T) {

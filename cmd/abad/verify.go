@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"unicode"
 
@@ -15,6 +16,7 @@ import (
 	"abad/batch"
 	"abad/coin"
 	"abad/internal/c2sp"
+	"abad/internal/home"
 	"abad/internal/text"
 	"abad/proof"
 	"abad/seal"
@@ -30,7 +32,7 @@ func verifyCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "verify",
 		Usage:     "verify a proof offline",
-		UsageText: "abad verify --key KEY --proof FILE [--json] [VALUE | --file FILE]\nabad verify --policy FILE --proof FILE [--json] (VALUE | --file FILE)",
+		UsageText: "abad verify (--key KEY | --cluster FILE) --proof FILE [OPTIONS] [VALUE | --file FILE]\nabad verify --policy FILE --proof FILE [--json] (VALUE | --file FILE)",
 		Description: "KEY is the cluster's public key (192 hexadecimal digits) or its cluster.toml. Get it from a source\n" +
 			"that you trust, not from the node that supplied the proof. If you pass VALUE, it must match the\n" +
 			"value in the proof. Without VALUE, the verified value is printed. For a sealed value this is the\n" +
@@ -38,41 +40,79 @@ func verifyCommand() *cli.Command {
 			"that is no newer than the value.\n\n" +
 			"The proof can also be a decision from abad decision --json, whose VALUE is yes or no, or an\n" +
 			"attestation from abad attest --json.\n\n" +
-			"For a proof from abad proof --topic, the entries are printed as by abad log --topic, and standard\n" +
-			"error says what is proved: the whole topic up to a block, its absence, or a single entry. With\n" +
-			"--json, the last line says so. Entries are printed as they are checked, so always test the exit code.\n" +
-			"In scripts, pass --topic, which accepts only the complete proof of that topic.\n\n" +
+			"For a proof from abad proof --topic or from a library, the entries are printed as by abad log --topic.\n" +
+			"Standard error has the changes of the owner and the writers, and says what is proved: the whole topic\n" +
+			"up to a block, its absence, a range, or a single entry. With --json, the last line says so. Entries\n" +
+			"are printed as they are checked, so always test the exit code. It is 1 if values are missing from the\n" +
+			"proof, because they may be withheld as well as pruned.\n\n" +
+			"Whoever makes a proof chooses what it covers, so say what you expect. --topic accepts only the proof\n" +
+			"of that whole topic. With --from, --to, --since or --until, the proof must cover that range instead,\n" +
+			"and only its entries are printed.\n\n" +
 			"A transparency log proof requires VALUE or --file, and the log's policy instead of KEY.\n\n" +
 			"Examples:\n   abad verify --key cluster.toml --proof proof.json hello\n" +
 			"   abad verify --key cluster.toml --proof proof.json --file contract.pdf\n" +
 			"   abad verify --key cluster.toml --proof audit.proof --topic audit\n" +
+			"   abad verify --cluster cluster.toml --proof january.proof --topic audit --since 2027-01-01 --until 2027-02-01\n" +
 			"   abad verify --policy policy --proof app.tlog-proof --file app.tar.gz\n" +
 			"   abad decision launch --json | abad verify --key cluster.toml --proof - yes",
 		Flags: []cli.Flag{
 			keyFlag(),
+			&cli.StringFlag{Name: "cluster", TakesFile: true, EnvVars: []string{clusterVariable}, Usage: "the cluster's membership `FILE` (cluster.toml), in place of --key; no node is asked"},
 			&cli.StringFlag{Name: "proof", Usage: "proof `FILE`, or - for standard input"},
 			&cli.StringFlag{Name: "policy", TakesFile: true, Usage: "policy `FILE` of a transparency log, from a source that you trust"},
 			&cli.StringFlag{Name: "file", TakesFile: true, Usage: "read the value from `FILE`, or from standard input if FILE is -"},
-			topicFlag("fail unless the proof is of the whole topic `NAME`, or of its absence"),
+			topicFlag("fail unless the proof is of the whole topic `NAME`, of its absence, or of the given range of it"),
+			&cli.StringFlag{Name: "from", Usage: "demand all entries from the one with this `NUMBER`"},
+			&cli.StringFlag{Name: "to", Usage: "demand all entries up to the one with this `NUMBER`"},
+			&cli.StringFlag{Name: "since", Usage: "demand all entries from a `TIME` like 2027-01-31T12:00:00Z, a date (UTC), or a duration like 24h or 7d ago"},
+			&cli.StringFlag{Name: "until", Usage: "demand all entries before a `TIME`, written as for --since"},
+			&cli.BoolFlag{Name: "allow-missing", Usage: "accept the proof of a topic even if values are missing from it"},
+			signersFlag(),
 			&cli.BoolFlag{Name: "json", Usage: "print the verified facts as JSON"},
 		},
 		Action: maxArgs(1, verify),
 	}
 }
 
+// topicOnlyFlag returns the first given flag that applies only to the proof of a topic, or "".
+func topicOnlyFlag(c *cli.Context) string {
+	for _, name := range slices.Concat([]string{"topic"}, rangeFlagNames, []string{"allow-missing", "signers"}) {
+		if typed(c, name) {
+			return name
+		}
+	}
+	return ""
+}
+
+// verifyingTrust reads --key or --cluster. The command line comes before variables, and ABAD_KEY before ABAD_CLUSTER.
+func verifyingTrust(c *cli.Context) (trust, error) {
+	if typed(c, "key") && typed(c, "cluster") {
+		return trust{}, usagef("give either --key or --cluster")
+	} else if c.String("key") != "" && !typed(c, "cluster") {
+		return readTrust(c.String("key"))
+	}
+	roster, err := home.ReadRoster(membershipFile(c.String("cluster")))
+	if err != nil {
+		return trust{}, hintf(usageError{fmt.Errorf("--cluster: %w", err)}, "every member has cluster.toml in its home, and it is not secret")
+	}
+	return trust{roster.Group.PublicKey(), &roster}, nil
+}
+
 func verify(c *cli.Context) error {
-	name := c.String("proof")
+	name, topicOnly := c.String("proof"), topicOnlyFlag(c)
 	if c.IsSet("topic") {
 		if _, err := topicName(c); err != nil {
 			return err
 		}
 	}
 	switch {
-	case c.String("policy") != "" && c.IsSet("topic"):
-		return usagef("--policy cannot be combined with --topic")
+	case c.String("policy") != "" && topicOnly != "":
+		return usagef("--policy cannot be combined with --%s", topicOnly)
+	case c.String("policy") != "" && typed(c, "cluster"):
+		return usagef("--policy cannot be combined with --cluster")
 	case c.String("policy") != "" && name != "":
 		return verifyTlog(c)
-	case c.String("key") == "" && c.String("policy") == "":
+	case c.String("key") == "" && c.String("cluster") == "" && c.String("policy") == "":
 		return hintf(usagef("--key is missing"), "it is the cluster's public key, or its cluster.toml from a source that you trust. A .tlog-proof needs --policy instead")
 	case name == "":
 		return hintf(usagef("--proof is missing"), "abad proof ID >proof.json gets the proof of a value")
@@ -82,8 +122,12 @@ func verify(c *cli.Context) error {
 		return usagef("--proof and --file cannot both be standard input")
 	}
 	v := verifier{Context: c, given: c.IsSet("file") || c.NArg() == 1, value: []byte(c.Args().First())}
-	var err error
-	if v.trust, err = readTrust(c.String("key")); err != nil {
+	r, err := parseRange(c)
+	if err != nil {
+		return err
+	} else if v.wanted, err = checkedRange(r); err != nil {
+		return err
+	} else if v.trust, err = verifyingTrust(c); err != nil {
 		return err
 	}
 	file, err := text.Open(name)
@@ -106,6 +150,8 @@ func verify(c *cli.Context) error {
 	}
 	if c.IsSet("topic") {
 		return hintf(fmt.Errorf("%s is not the proof of a topic", text.FileName(name)), "abad proof --topic %s prints one", c.String("topic"))
+	} else if topicOnly != "" {
+		return fmt.Errorf("%s is not the proof of a topic, which --%s needs", text.FileName(name), topicOnly)
 	}
 	if c2sp.IsProof(data) {
 		return hintf(usagef("%s is the proof of a transparency log, and needs --policy", text.FileName(name)), "followers publish the file policy next to their tiles. Get it from a source that you trust")
@@ -174,9 +220,10 @@ const maxMembers = 64
 // verifier checks a document, and says what it proves.
 type verifier struct {
 	*cli.Context
-	trust trust
-	given bool // the user has named the value
-	value []byte
+	trust  trust
+	wanted proof.Range // of a topic
+	given  bool        // the user has named the value
+	value  []byte
 }
 
 // say prints what is proved: as JSON, or else the value unless the user has given it.
