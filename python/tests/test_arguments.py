@@ -12,7 +12,7 @@ from threading import Event
 from typing import Any
 
 from cryptography.hazmat.primitives import serialization as s
-from cryptography.hazmat.primitives.asymmetric import ec, ed448, ed25519, rsa
+from cryptography.hazmat.primitives.asymmetric import ec, ed448, ed25519, rsa, x25519
 from test_client import Case, error
 
 import abad
@@ -201,6 +201,7 @@ class Arguments(Case):
             with self.subTest(named), self.assertRaisesRegex(ValueError, named):
                 abad.Signer.parse(wrong, password)
         self.assertRaisesRegex(ValueError, "Ed448", abad.Signer, ed448.Ed448PrivateKey.generate())
+        self.assertRaisesRegex(ValueError, "X25519 key", abad.Signer, x25519.X25519PrivateKey.generate())
 
     def test_the_timeout_covers_signing(self) -> None:
         over = Event()

@@ -34,7 +34,8 @@ class Signer:
     def __init__(self, key: Ed25519PrivateKey | bytes) -> None:
         if isinstance(key, bytes) and len(key) == SEED_SIZE:
             key = Ed25519PrivateKey.from_private_bytes(key)
-        if isinstance(key, bytes) or not all(callable(getattr(key, name, None)) for name in ("public_key", "sign")):
+        is_private = hasattr(key, "sign") or hasattr(key, "private_bytes")  # a certificate has a public_key too
+        if isinstance(key, bytes) or not is_private or not callable(getattr(key, "public_key", None)):
             raise mistyped("the key", "an Ed25519PrivateKey or a seed of 32 bytes (Signer.parse and Signer.load read files)", key)
         if not isinstance(public := key.public_key(), Ed25519PublicKey):
             raise unsupported(type(public).__name__)
@@ -99,7 +100,7 @@ def _form(text: str) -> str:
         return "a key of ssh.com: ssh-keygen -i converts it"
     if "CERTIFICATE-----" in text or "-cert-v01@" in text:
         return "a certificate, not a private key"
-    if "PUBLIC KEY" in text or ("ssh-" in text and BLOB.search(text)):
+    if "PUBLIC KEY" in text or (re.search("ssh-|ecdsa-", text) and BLOB.search(text)):
         return "a public key, not a private one"
     if '"kty"' in text:
         return "a JSON Web Key: pass the bytes of its d to Signer"
