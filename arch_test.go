@@ -45,7 +45,7 @@ var house = []room{
 	{"coin/bls12381", ""},
 	{"coin", "codec bft coin/bls12381"},
 	{"seal", "batch coin"},
-	{"topic", "bft"},
+	{"topic", "text bft"},
 	{"rbc", "codec bft"},
 	{"aba", "codec bft coin"},
 	{"acs", "codec bft coin rbc aba"},
@@ -67,7 +67,7 @@ var house = []room{
 	{"wire", "bft decision net"},
 
 	// What strangers use.
-	{"topic/sshkey", "text system topic"},
+	{"topic/sshkey", "text pace system topic"},
 	{"api", "bft batch topic"},
 	{"topictree", "bft topic api"},
 	{"proof", "text codec release bft batch coin seal topic ledger decision attest api topictree"},

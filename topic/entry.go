@@ -39,6 +39,7 @@ import (
 	"strings"
 
 	"abad/bft"
+	"abad/internal/text"
 )
 
 const (
@@ -98,12 +99,12 @@ func CheckName(name string) error {
 	}
 	for _, r := range name {
 		if (r < 'a' || r > 'z') && (r < '0' || r > '9') && !strings.ContainsRune("/.-_@:+", r) {
-			return fmt.Errorf("the topic name %+q contains %+q: so that names cannot look alike, only a-z, 0-9 and / . - _ @ : + are allowed", name, r)
+			return fmt.Errorf("the topic name %+q contains %+q: so that names cannot look alike, only a-z, 0-9 and / . - _ @ : + are allowed", text.HideKey(name), r)
 		}
 	}
 	for part := range strings.SplitSeq(name, "/") {
 		if part == "" || part == "." || part == ".." {
-			return fmt.Errorf(`the topic name %q is empty, or has a part between slashes that is empty, "." or ".."`, name)
+			return fmt.Errorf(`the topic name %q is empty, or has a part between slashes that is empty, "." or ".."`, text.HideKey(name))
 		}
 	}
 	return nil
@@ -124,7 +125,7 @@ func (e Entry) check() error {
 	const nonceLetters = "0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ-_"
 	switch {
 	case e.Nonce == "" || len(e.Nonce) > maxNonce || strings.Trim(e.Nonce, nonceLetters) != "":
-		return fmt.Errorf("the nonce %.80q is not 1 to %d letters, digits, - and _", e.Nonce, maxNonce)
+		return fmt.Errorf("the nonce %.80q is not 1 to %d letters, digits, - and _", text.HideKey(e.Nonce), maxNonce)
 	case e.IfCount != nil && *e.IfCount > maxCount, e.IfVersion > maxCount:
 		return errors.New("the number in the condition is too large")
 	case e.Policy == nil && len(e.Value) == 0:

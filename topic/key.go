@@ -27,27 +27,36 @@ func KeyOf(signer crypto.Signer) (Key, error) {
 	return Key(public), nil
 }
 
-// ParseKey reads a key as a .pub file has it: "ssh-ed25519 AAAA...", and perhaps a comment.
+// ParseKey reads a key as a .pub file has it: "ssh-ed25519 AAAA...", and perhaps a comment. It refuses a text with several
+// keys. [abad/topic/sshkey.ParsePublic] reads those, and other forms.
 func ParseKey(text string) (Key, error) {
 	fields := strings.Fields(text)
+	if len(fields) > 2 && len(anyKey.FindAllStringIndex(text, 2)) > 1 { // the second would pass for a comment
+		return Key{}, errors.New("it has several keys where one belongs: each needs a line of its own")
+	}
 	if len(fields) >= 2 {
 		blob, err := base64.StdEncoding.DecodeString(fields[1])
 		if kind, _ := cutString(blob); err == nil && string(kind) == fields[0] {
 			return parseKeyBlob(blob)
 		}
 	}
-	return Key{}, errors.New(`it is not an SSH public key like "ssh-ed25519 AAAA..."`) // the text may be a private one
+	return Key{}, notAKey(text)
 }
 
 func parseKeyBlob(blob []byte) (Key, error) {
 	kind, rest := cutString(blob)
-	if string(kind) != keyType {
+	switch name := string(kind); {
+	case strings.Contains(name, "-cert-"):
+		return Key{}, fmt.Errorf("it is a certificate of type %.40q, not the key itself: %w", kind, ErrKeyType)
+	case strings.HasPrefix(name, "sk-"):
+		return Key{}, fmt.Errorf("the key is on a security token, and of type %.40q: %w", kind, ErrKeyType)
+	case name != keyType:
 		return Key{}, fmt.Errorf("the key is of type %.40q: %w", kind, ErrKeyType)
 	}
 	if key, rest := cutString(rest); len(key) == len(Key{}) && len(rest) == 0 {
 		return Key(key), nil
 	}
-	return Key{}, errors.New("the Ed25519 key is malformed")
+	return Key{}, errors.New("the Ed25519 key is truncated or malformed")
 }
 
 // blob returns the key as SSH sends it (RFC 8709, section 4).

@@ -45,7 +45,7 @@ type Screen struct {
 // NewScreen returns a screen in front of out.
 func NewScreen(out io.Writer) *Screen { return &Screen{out: out} }
 
-// NewMessageScreen returns a screen for errors and logs. It also passes each Write through [Redact].
+// NewMessageScreen returns a screen for errors and logs. It also passes each Write through [Conceal].
 func NewMessageScreen(out io.Writer) *Screen { return &Screen{out: out, redact: true} }
 
 // NewResultScreen returns a screen for the results of a command. It calls failed after each write that fails.
@@ -78,7 +78,7 @@ func (s *Screen) Write(data []byte) (int, error) {
 	}
 	text = appendPrintable(make([]byte, 0, whole), text[:whole], true)
 	if s.redact {
-		text = []byte(Redact(string(text)))
+		text = []byte(Conceal(string(text)))
 	}
 	if _, err := s.pass(text); err != nil {
 		return 0, err

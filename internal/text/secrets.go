@@ -20,6 +20,9 @@ var secrets = []*regexp.Regexp{
 	// A private key in PEM, or the line that is all of an Ed25519 key, or begins one for P-256.
 	regexp.MustCompile(`(-----BEGIN [A-Z ]*(?:PRIVATE KEY|KEY SHARE)-----)(?:(?:\s|\\[nr]|\\u000[ad]|; )*[A-Za-z0-9+/=]{16,})+(?:(?:\s|\\[nr]|\\u000[ad]|; )[A-Za-z0-9+/]+=*)?()`),
 	regexp.MustCompile(`()(?:MC4CAQAwBQYDK2VwBCIEI|MIGHAgEAMBMGByqGSM49|MHcCAQEE)[A-Za-z0-9+/=]+()`),
+	// OpenSSH's key without its armor, and a file of PEM in base64 or hexadecimal.
+	regexp.MustCompile(`()b3BlbnNzaC1rZXktdjEA[A-Za-z0-9+/=]*(?:(?:\s|\\[nr]|\\u000[ad]|; )+[A-Za-z0-9+/=]{16,})*()`),
+	regexp.MustCompile(`()(?:LS0tLS1CRUdJTiB(?:PUEVOU1NI|QUklWQVRF)|(?i:2d2d2d2d2d424547494e20(?:4f50454e535348|50524956415445)|302e020100300506032b6570))[A-Za-z0-9+/=]+()`),
 }
 
 // token matches a token of package access, or enough of one. Names of metrics have no capitals.

@@ -11,6 +11,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"iter"
 	"os"
 	"path/filepath"
@@ -109,7 +110,12 @@ var taken atomic.Bool // whether standard input has a reader
 // Open opens a file, or standard input for [Dash]. That can be read only once.
 func Open(name string) (*os.File, error) {
 	if name != Dash {
-		return os.Open(name)
+		file, err := os.Open(name)
+		if failed, is := errors.AsType[*fs.PathError](err); is && MayBePrivateKey(name) {
+			failed.Path = Redacted
+			return nil, fmt.Errorf("the name of the file looks like a private key itself: %w", failed)
+		}
+		return file, err
 	}
 	if taken.Swap(true) {
 		return nil, errors.New("standard input can be read only once, and two arguments are -")

@@ -54,6 +54,9 @@ func parseLine(line string) (l keyLine, err error) {
 		return l, err
 	}
 	before, key := word.FindAllString(line[:start[0]], -1), line[start[0]:]
+	if keyInProse.MatchString(line[:start[0]]) {
+		return l, errors.New("it has several keys on one line")
+	}
 	if len(before) > 0 && isHost(before[0]) {
 		return l, errors.New("it is a line of known_hosts, which has the key of a server, not of a writer")
 	}
@@ -67,9 +70,6 @@ func parseLine(line string) (l keyLine, err error) {
 	}
 	if l.key, err = topic.ParseKey(key); err != nil {
 		return l, err
-	}
-	if strings.Contains(line[:start[0]], "AAAA") {
-		return l, errors.New("it has several keys on one line")
 	}
 	return l, restricted
 }

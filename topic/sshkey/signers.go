@@ -2,7 +2,6 @@ package sshkey
 
 import (
 	"errors"
-	"fmt"
 
 	"abad/internal/text"
 	"abad/topic"
@@ -23,7 +22,7 @@ func ReadSigners(path string) (map[topic.Key][]string, error) {
 	}
 	names, err := parseSigners(data)
 	if err != nil {
-		return nil, fmt.Errorf("%s, %w", text.FileName(path), err)
+		return nil, inFile(path, err)
 	}
 	return names, nil
 }
@@ -43,7 +42,7 @@ func parseSigners(data []byte) (map[topic.Key][]string, error) {
 			err = errors.New(`the key has no name before it: a line of allowed_signers is like "alice@example.org ssh-ed25519 AAAA..."`)
 		}
 		if err != nil {
-			return nil, fmt.Errorf("line %d: %w", number, err)
+			return nil, lineError{number, err}
 		}
 		for _, name := range l.principals {
 			if !seen[naming{l.key, name}] {

@@ -7,6 +7,7 @@ package sshkey
 
 import (
 	"bytes"
+	"context"
 	"crypto"
 	"crypto/ed25519"
 	"crypto/rand"
@@ -14,14 +15,12 @@ import (
 	"encoding/pem"
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
-	"net"
 	"os"
+	"slices"
 	"strings"
 
 	"golang.org/x/crypto/ssh"
-	"golang.org/x/crypto/ssh/agent"
 
 	"abad/internal/system"
 	"abad/internal/text"
@@ -34,192 +33,170 @@ const maxFile = 256 << 10
 // ErrPassphrase says that a key is encrypted, that no agent has it, and that no passphrase was given.
 var ErrPassphrase = errors.New("the key has a passphrase, and is not in an SSH agent")
 
-// Load returns a signer for the key file at path, like ssh-keygen -Y sign -f. If the file holds a public key, or a
-// private key with a passphrase, Load uses the agent at SSH_AUTH_SOCK if that has the key. Otherwise it calls
-// passphrase to decrypt the private key. The function can be nil.
+// Load returns a signer for the key file at path, like ssh-keygen -Y sign -f. The file has one key: in OpenSSH's format,
+// in PKCS #8 (PEM or DER), or as a JSON Web Key.
+//
+// If it is a public key, or a private key with a passphrase, Load uses the agent at SSH_AUTH_SOCK if that has the key.
+// Otherwise it takes the private key beside a .pub file, and calls passphrase to decrypt it. The function can be nil.
+//
+// The signer is safe for concurrent use. An agent has 10 seconds to list its keys, and a minute for a signature, which
+// may need a confirmation. After that, the error is an [ErrAgentSilent].
 func Load(path string, passphrase func() ([]byte, error)) (crypto.Signer, error) {
-	data, err := text.Read(path, maxFile)
+	return Loader{Passphrase: passphrase}.Load(context.Background(), path)
+}
+
+// Loader loads keys for a program that has a user.
+type Loader struct {
+	// Passphrase asks for the passphrase of a key. It can be nil.
+	Passphrase func() ([]byte, error)
+	// Waiting is called, in another goroutine, whenever the agent takes more than two seconds to answer. It can be nil.
+	Waiting func()
+}
+
+// Load is like the function [Load], but stops waiting for the agent when ctx ends. The signer outlives ctx.
+func (l Loader) Load(ctx context.Context, path string) (crypto.Signer, error) {
+	key, err := readOne(path)
 	if err != nil {
 		return nil, err
 	}
-	signer, err := parse(data, passphrase)
+	if key.signer != nil {
+		return key.signer, nil
+	}
+	signer, err := l.fromAgent(ctx, key.public)
+	switch {
+	case err == nil:
+		return signer, nil
+	case errors.Is(err, ErrAgentSilent) && (ctx.Err() != nil || key.locked == nil || l.Passphrase == nil):
+	case key.locked != nil:
+		signer, err = l.unlock(key)
+	default:
+		signer, err = l.beside(path, key.public, fmt.Errorf("this is a public key, and %w", err))
+	}
 	if err != nil {
-		return nil, fmt.Errorf("%s: %w", text.FileName(path), err)
+		return nil, inFile(path, err)
 	}
 	return signer, nil
 }
 
-func parse(data []byte, passphrase func() ([]byte, error)) (crypto.Signer, error) {
-	if !isPrivate(data) {
-		key, err := topic.ParseKey(string(data))
-		if err != nil {
-			return nil, err
-		}
-		signer, err := fromAgent(key)
-		if err != nil {
-			return nil, fmt.Errorf("this is a public key, and %w", err)
-		}
-		return signer, nil
+// beside returns the signer of the private key that belongs to a .pub file, or missing if there is none.
+func (l Loader) beside(path string, public topic.Key, missing error) (crypto.Signer, error) {
+	private, is := strings.CutSuffix(path, ".pub")
+	if info, err := os.Stat(private); !is || err != nil || !info.Mode().IsRegular() {
+		return nil, missing
 	}
-	data, err := normalPEM(data)
-	if err != nil {
-		return nil, err
+	switch key, err := readOne(private); {
+	case err != nil:
+		return nil, fmt.Errorf("%w; %w", missing, err)
+	case key.public != public || !key.private():
+		return nil, fmt.Errorf("%w; %s is not its private key", missing, private)
+	case key.locked != nil:
+		return l.unlock(key)
+	default:
+		return key.signer, nil
 	}
-	private, err := ssh.ParseRawPrivateKey(data)
-	if locked, is := errors.AsType[*ssh.PassphraseMissingError](err); is {
-		private, err = unlock(data, locked, passphrase)
-	}
-	if err != nil {
-		return nil, err
-	}
-	signer, is := private.(crypto.Signer)
-	if !is {
-		return nil, topic.ErrKeyType
-	}
-	public, err := ssh.NewPublicKey(signer.Public())
-	if err == nil {
-		_, err = topic.ParseKey(string(ssh.MarshalAuthorizedKey(public))) // its error names another type
-	}
-	return signer, err
 }
 
-func isPrivate(data []byte) bool { return bytes.Contains(data, []byte("PRIVATE KEY-----")) }
-
-// normalPEM undoes what mail and editors do to the lines.
-func normalPEM(data []byte) ([]byte, error) {
-	blocks, err := text.PEM(data)
-	if err != nil {
-		return nil, err
+func (l Loader) unlock(key found) (crypto.Signer, error) {
+	if key.cipher != "aes256-ctr" && key.cipher != "aes256-cbc" {
+		return nil, fmt.Errorf("the key is encrypted with the unsupported cipher %.40q: add it to an SSH agent with ssh-add, or encrypt it anew with ssh-keygen -p -Z aes256-ctr", key.cipher)
 	}
-	if len(blocks) == 0 {
-		return nil, errors.New("the private key has no BEGIN line")
-	}
-	return pem.EncodeToMemory(blocks[0]), nil
-}
-
-func unlock(data []byte, locked *ssh.PassphraseMissingError, passphrase func() ([]byte, error)) (any, error) {
-	key, err := publicOf(locked)
-	if err != nil {
-		return nil, err
-	}
-	if signer, err := fromAgent(key); err == nil {
-		return signer, nil
-	}
-	if passphrase == nil {
+	if l.Passphrase == nil {
 		return nil, ErrPassphrase
 	}
-	phrase, err := passphrase()
+	phrase, err := l.Passphrase()
 	if err != nil {
 		return nil, err
 	}
-	private, err := ssh.ParseRawPrivateKeyWithPassphrase(data, phrase)
+	private, err := ssh.ParseRawPrivateKeyWithPassphrase(pem.EncodeToMemory(key.locked), phrase)
 	if errors.Is(err, x509.IncorrectPasswordError) || len(phrase) == 0 {
 		return nil, errors.New("the passphrase is wrong")
+	} else if err != nil {
+		return nil, err
 	}
-	return private, err
+	key, err = fromPrivate(private)
+	return key.signer, err
 }
 
-func publicOf(locked *ssh.PassphraseMissingError) (topic.Key, error) {
-	if locked.PublicKey == nil { // OpenSSH writes no Ed25519 key in that format
-		return topic.Key{}, topic.ErrKeyType
-	}
-	return topic.ParseKey(string(ssh.MarshalAuthorizedKey(locked.PublicKey)))
-}
-
-// agentKey is a key in an agent. It connects for each signature, so there is nothing to close.
-type agentKey struct {
-	socket string
-	public ed25519.PublicKey
-}
-
-func fromAgent(key topic.Key) (crypto.Signer, error) {
-	k := agentKey{os.Getenv("SSH_AUTH_SOCK"), key[:]}
-	if k.socket == "" {
-		return nil, errors.New("no SSH agent is running (SSH_AUTH_SOCK is not set)")
-	}
-	return k, k.use(func(a agent.Agent, public ssh.PublicKey) error {
-		keys, err := a.List()
-		if err != nil {
-			return fmt.Errorf("the SSH agent does not list its keys: %w", err)
-		}
-		for _, held := range keys {
-			if bytes.Equal(held.Blob, public.Marshal()) {
-				return nil
-			}
-		}
-		return errors.New("the SSH agent does not have the key: add it with ssh-add")
-	})
-}
-
-func (k agentKey) use(ask func(agent.Agent, ssh.PublicKey) error) error {
-	conn, err := net.Dial("unix", k.socket)
+// readOne reads a file that must have one key. It may have both halves of it.
+func readOne(path string) (found, error) {
+	keys, err := readKeys(path)
 	if err != nil {
-		return fmt.Errorf("the SSH agent does not respond: %w", err)
+		return found{}, err
 	}
-	defer conn.Close()
-	public, err := ssh.NewPublicKey(k.public)
-	if err != nil {
-		return err
+	if len(keys) == 0 {
+		return found{}, inFile(path, errors.New("it is empty, and so not an SSH public key or private key"))
 	}
-	return ask(agent.NewClient(conn), public)
+	if n := len(publicKeys(keys)); n > 1 {
+		return found{}, fmt.Errorf("%s has %d keys, and only one can sign", text.FileName(path), n)
+	}
+	return keys[max(0, slices.IndexFunc(keys, found.private))], nil
 }
 
-func (k agentKey) Public() crypto.PublicKey { return k.public }
-
-func (k agentKey) Sign(_ io.Reader, data []byte, _ crypto.SignerOpts) (signature []byte, err error) {
-	err = k.use(func(a agent.Agent, public ssh.PublicKey) error {
-		signed, err := a.Sign(public, data)
-		if err == nil {
-			signature = signed.Blob
-		}
-		return err
-	})
-	return signature, err
-}
-
-// ReadPublic returns the public keys in a file, which holds either one public key per line, or a private key.
-func ReadPublic(path string) (keys []topic.Key, err error) {
-	data, err := text.Read(path, maxFile)
+func readKeys(path string) ([]found, error) {
+	data, err := text.ReadBytes(path, maxFile)
 	if err != nil {
 		return nil, err
 	}
-	if isPrivate(data) {
-		key, err := publicOfPrivate(data)
-		if err != nil {
-			return nil, fmt.Errorf("%s: %w", text.FileName(path), err)
-		}
-		return []topic.Key{key}, nil
-	}
-	for number, line := range text.Lines(data) {
-		key, err := topic.ParseKey(line)
-		if err != nil {
-			return nil, fmt.Errorf("%s, line %d: %w", text.FileName(path), number, err)
-		}
-		keys = append(keys, key)
-	}
-	if len(keys) == 0 {
-		return nil, fmt.Errorf("%s has no key", text.FileName(path))
+	keys, err := findKeys(data)
+	if err != nil {
+		return nil, inFile(path, err)
 	}
 	return keys, nil
 }
 
-func publicOfPrivate(data []byte) (topic.Key, error) {
-	data, err := normalPEM(data)
+func inFile(path string, err error) error {
+	if _, is := err.(lineError); is {
+		return fmt.Errorf("%s, %w", text.FileName(path), err)
+	}
+	return fmt.Errorf("%s: %w", text.FileName(path), err)
+}
+
+// publicKeys returns each key once.
+func publicKeys(list []found) (keys []topic.Key) {
+	seen := map[topic.Key]bool{}
+	for _, key := range list {
+		if !seen[key.public] {
+			seen[key.public], keys = true, append(keys, key.public)
+		}
+	}
+	return keys
+}
+
+// ReadPublic returns all public keys in a file, as [ParsePublic] does.
+func ReadPublic(path string) (keys []topic.Key, err error) {
+	list, err := readKeys(path)
+	if err == nil && len(list) == 0 {
+		err = fmt.Errorf("%s has no key", text.FileName(path))
+	}
+	return publicKeys(list), err
+}
+
+// ParsePublic returns all public keys in data, each once, or fails if it cannot use one of them. It reads the lines of
+// .pub files, authorized_keys and allowed_signers, RFC 4716, SPKI (PEM or DER), JSON Web Keys, a JSON array of keys, and
+// the private keys that [Load] reads. Of the options before a key, it accepts only namespaces that allow
+// [topic.Namespace], because a topic would not enforce the others.
+func ParsePublic(data []byte) ([]topic.Key, error) {
+	if len(data) > maxFile {
+		return nil, fmt.Errorf("the keys have more than %d bytes", maxFile)
+	}
+	list, err := findKeys(data)
+	if line, is := err.(lineError); is && !bytes.Contains(bytes.TrimSpace(data), []byte("\n")) {
+		err = line.error
+	} else if err == nil && len(list) == 0 {
+		err = errors.New("the text has no key")
+	}
 	if err != nil {
-		return topic.Key{}, err
+		return nil, err
 	}
-	signer, err := ssh.ParsePrivateKey(data)
-	if locked, is := errors.AsType[*ssh.PassphraseMissingError](err); is {
-		return publicOf(locked)
-	} else if err != nil {
-		return topic.Key{}, err
-	}
-	return topic.ParseKey(string(ssh.MarshalAuthorizedKey(signer.PublicKey())))
+	return publicKeys(list), nil
 }
 
 // Create writes a new key to a file, and its public key to that path with .pub, as ssh-keygen does. An empty passphrase leaves it
 // unencrypted. If either file exists, the error is an [fs.ErrExist].
 func Create(path, comment string, passphrase []byte) (topic.Key, error) {
+	if text.IsPrivateKey(path) {
+		return topic.Key{}, errors.New("the path is a private key, not the name of a file")
+	}
 	public, private, _ := ed25519.GenerateKey(rand.Reader) // never fails
 	block, err := ssh.MarshalPrivateKey(private, comment)
 	if len(passphrase) > 0 {

@@ -113,7 +113,7 @@ func TestFilesOfSSHKeygen(t *testing.T) {
 	if _, err := Load("locked", nil); !errors.Is(err, ErrPassphrase) {
 		t.Errorf("without a passphrase: %v", err)
 	}
-	refuses(t, "plain.pub", nil, "no SSH agent is running")
+	refuses(t, write("alone.pub", read("plain.pub")), nil, "no SSH agent is running")
 	refuses(t, write("cut", read("plain")[:200]), nil, "truncated")
 	refuses(t, write("empty", ""), nil, "not an SSH public key")
 	if _, err := Load("missing", nil); !errors.Is(err, fs.ErrNotExist) {
@@ -190,7 +190,7 @@ func TestAgent(t *testing.T) {
 		signsAs(t, held, path, nil)
 	}
 	signsAs(t, other, "other", typing("sesame"))
-	refuses(t, "other.pub", nil, "ssh-add")
+	refuses(t, write("alone.pub", read("other.pub")), nil, "ssh-add")
 
 	signer := must(Load("held.pub", nil))
 	run(t, "ssh-add", "-d", "held.pub")
@@ -198,7 +198,7 @@ func TestAgent(t *testing.T) {
 		t.Error("it signs with a key that the agent no longer has")
 	}
 	stop()
-	refuses(t, "first.pub", nil, "does not respond")
+	refuses(t, "alone.pub", nil, "does not respond")
 	signsAs(t, held, "held", typing("sesame"))
 }
 
