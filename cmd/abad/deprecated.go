@@ -31,7 +31,7 @@ func withFormerNames(path string, commands []*cli.Command) []*cli.Command {
 	return commands
 }
 
-// flagOrFormer returns the name to read for a flag that also has a former one. If both are given, today's counts.
+// flagOrFormer returns the name to read for a flag that also has a former one.
 func flagOrFormer(c *cli.Context, name, former string) string {
 	if c.IsSet(former) && !c.IsSet(name) {
 		return former

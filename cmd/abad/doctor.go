@@ -63,7 +63,7 @@ func runDoctor(c *cli.Context) error {
 	} else if err := report.Print(&findings); err != nil {
 		return err
 	}
-	fmt.Fprint(c.App.Writer, text.Redact(findings.String()))
+	fmt.Fprint(c.App.Writer, text.Conceal(findings.String()))
 	if n := report.Count(doctor.Fail); n > 0 {
 		return fmt.Errorf("%d of %d checks failed", n, len(report))
 	}

@@ -96,7 +96,11 @@ func dispatch(ctx context.Context, app *cli.App, args []string) error {
 		}
 		return nil
 	}
+	withholdKeys(args)
 	if err := cmp.Or(refuseAutocorrected(app, args), checkSubcommand(app, args)); err != nil {
+		return err
+	}
+	if err := checkFlags(app, args); err != nil {
 		return err
 	}
 	err := app.RunContext(ctx, flagsFirst(app, args))

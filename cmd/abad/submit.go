@@ -58,7 +58,10 @@ func submitCommand() *cli.Command {
 			"command prints its number. It fails if the key is not allowed to write, or if the topic does not\n" +
 			"have exactly --if-count entries. That is a compare-and-set: of several writers with --if-count 0, one\n" +
 			"wins, and owns the topic if it is new. An entry with the same --id, key, condition and value counts\n" +
-			"once, and gets the same answer again, even if that was a refusal.\n\n" +
+			"once, and gets the same answer again, even if that was a refusal. The value of a refused entry is in\n" +
+			"the log all the same.\n\n" +
+			"The entry's nonce is derived from --id, whereas the libraries use an id as the nonce itself. To repeat\n" +
+			"an entry of a library, pass its id as --nonce.\n\n" +
 			"Examples:\n   abad submit hello\n   seq 1000 | abad submit -\n" +
 			"   abad submit --file photo.jpg --json --api http://127.0.0.1:7502\n" +
 			"   abad submit --sealed --key cluster.toml 'I bid 120'\n" +
@@ -72,7 +75,7 @@ func submitCommand() *cli.Command {
 			&cli.BoolFlag{Name: "json", Usage: "print a JSON object for each value"},
 			&cli.BoolFlag{Name: "verify", Usage: "verify each value's inclusion proof with --key instead of trusting the node"},
 			&cli.BoolFlag{Name: "sealed", Usage: "encrypt each value so that no node can read it until its position is final"},
-			keyFlag(), topicFlag("append the values to the topic `NAME`, as signed entries"), signFlag(),
+			keyFlag(), topicFlag("append the values to the topic `NAME`, as signed entries"), signFlag(), nonceFlag(),
 			&cli.IntFlag{Name: "if-count", Usage: "with --topic, append the value only if the topic has exactly `N` entries", DefaultText: "no condition"},
 		},
 		Action: submit,
@@ -84,7 +87,7 @@ func submit(c *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	author, err := authorFlags(c)
+	author, err := authorFlags(c, timeout)
 	if err != nil {
 		return err
 	}
@@ -204,6 +207,7 @@ type submitter struct {
 
 	count  int // number of values with an outcome
 	failed int
+	logged int   // how many of the failed are entries that their topic has refused
 	gone   error // the error that ended the command
 }
 
@@ -376,6 +380,9 @@ func (s *submitter) explain(err error) error {
 	if unsettled, ok := errors.AsType[*client.Unsettled](err); ok && s.sealed {
 		return hintf(err, "abad proof %s succeeds once it is in the log. Do not just submit it again: it could be there twice", unsettled.ID)
 	}
+	if unsettled, ok := errors.AsType[*client.Unsettled](err); ok && s.author != nil && s.author.entry.Nonce != "" { // its id means nothing
+		return hintf(fmt.Errorf("the entry may or may not count: %w", unsettled.Err), "to find out, submit it again with the same --nonce, --topic, --sign and --if-count: it counts only once")
+	}
 	if unsettled, ok := errors.AsType[*client.Unsettled](err); ok && s.author != nil {
 		return hintf(err, "to find out, submit it again with --id %s and the same --topic, --sign and --if-count: it counts only once", unsettled.ID)
 	}
@@ -420,6 +427,9 @@ func (s *submitter) printOutcome(o outcome) {
 		return
 	}
 	s.failed++
+	if o.entry != nil && !o.entry.Outcome.Counts() {
+		s.logged++
+	}
 	switch unsettled, is := errors.AsType[*client.Unsettled](err); {
 	case s.gone != nil && is: // without its id, it could only be submitted as another value
 		fmt.Fprintf(s.errs, "abad: error: value %d has the id %s, and may or may not be decided\n", s.count, unsettled.ID)
@@ -466,6 +476,8 @@ func (s *submitter) verdict() error {
 		return s.gone
 	case s.count == 0:
 		return errors.New("no value: the input is empty")
+	case s.logged > 0:
+		return hintf(fmt.Errorf("%d of %d values were refused", s.failed, s.count), "the %d that the topic has refused are in the log all the same", s.logged)
 	case s.failed > 0:
 		return fmt.Errorf("%d of %d values were refused", s.failed, s.count)
 	}

@@ -17,8 +17,11 @@ import (
 
 func topicCommand() *cli.Command {
 	changing := func(own ...cli.Flag) []cli.Flag {
-		return append(own, signFlag(), apiFlag(), keyFlag(), &cli.BoolFlag{Name: "json", Usage: "print the receipt as JSON"})
+		return append(own, signFlag(), nonceFlag(), apiFlag(), keyFlag(), &cli.BoolFlag{Name: "json", Usage: "print the receipt as JSON"})
 	}
+	const keyForms = "A KEY is a file or its text: lines of .pub files, authorized_keys or allowed_signers, RFC 4716, PEM\n" +
+		"or a JSON Web Key. It can also be a fingerprint, if a topic's policy or a .pub file in the working\n" +
+		"directory has the key.\n\n"
 	const conditional = "The command reads the policy, changes it, and prints the result. It fails if the policy has changed\n" +
 		"in between. With --key or several nodes in --api, the policy that it reads is proved. Otherwise it\n" +
 		"trusts the one node, which could slip in a writer.\n\n"
@@ -43,7 +46,7 @@ func topicCommand() *cli.Command {
 			UsageText: "abad topic create NAME --sign FILE [--writer KEY]... [--anybody]",
 			Description: "The key in --sign becomes the owner, who can always write. A name consists of a-z, 0-9 and\n" +
 				"/ . - _ @ : +, and belongs to whoever uses it first. The first entry under an unused name also\n" +
-				"creates a topic, to which only its owner can write.\n\n" +
+				"creates a topic, to which only its owner can write.\n\n" + keyForms +
 				"Example:\n   abad topic create audit --sign admin --writer billing.pub --writer hr.pub",
 			Flags:  changing(keysFlag("writer", "allow this `KEY` to write: a file with public keys, or the text of one; can be repeated"), anybodyFlag()),
 			Action: maxArgs(1, createTopic),
@@ -69,18 +72,18 @@ func topicCommand() *cli.Command {
 			Name:      "writers",
 			Usage:     "add or remove writers",
 			UsageText: "abad topic writers NAME --sign FILE [--add KEY]... [--remove KEY]...",
-			Description: "Only the owner can do this. The entries that a removed writer has written stay.\n\n" + conditional +
+			Description: "Only the owner can do this. The entries that a removed writer has written stay.\n\n" + keyForms + conditional +
 				"Examples:\n   abad topic writers audit --sign admin --add sales.pub --remove hr.pub\n" +
 				"   abad topic writers guestbook --sign admin --anybody=false",
 			Flags: changing(keysFlag("add", "allow this `KEY` to write: a file with public keys, or the text of one; can be repeated"),
-				keysFlag("remove", "remove this `KEY`, which can also be given by its fingerprint; can be repeated"), anybodyFlag()),
+				keysFlag("remove", "remove this `KEY` from the writers; can be repeated"), anybodyFlag()),
 			Action: maxArgs(1, changeWriters),
 		}, {
 			Name:      "transfer",
 			Usage:     "give a topic to a new owner",
 			UsageText: "abad topic transfer NAME KEY --sign FILE",
-			Description: "KEY is the new owner's public key, as a file or as text. Only the new owner can undo this. The former\n" +
-				"owner can still write only if it is among the writers.\n\n" + conditional +
+			Description: "KEY is the new owner's public key. Only the new owner can undo this. The former owner can still\n" +
+				"write only if it is among the writers.\n\n" + keyForms + conditional +
 				"Example:\n   abad topic transfer names/example.org buyer.pub --sign registrar",
 			Flags:  changing(),
 			Action: maxArgs(2, transferTopic),
@@ -125,15 +128,18 @@ func checkTopicFlags(c *cli.Context, with, without []string) error {
 }
 
 func createTopic(c *cli.Context) error {
-	return setPolicy(c, true, func(p *topic.Policy) error { return addWriters(c, p, "writer") })
+	return setPolicy(c, true, keysOf(c, "writer"), func(p *topic.Policy, known []topic.Key) error { return addWriters(c, p, known, "writer") })
 }
 
 func changeWriters(c *cli.Context) error {
 	if !c.IsSet("add") && !c.IsSet("remove") && !c.IsSet("anybody") {
 		return usagef("--add, --remove or --anybody is missing")
 	}
-	return setPolicy(c, false, func(p *topic.Policy) error {
-		removed, err := publicKeys("--remove", p.Writers, keysOf(c, "remove")...)
+	return setPolicy(c, false, slices.Concat(keysOf(c, "add"), keysOf(c, "remove")), func(p *topic.Policy, known []topic.Key) error {
+		removed, err := publicKeys("--remove", known, keysOf(c, "remove")...)
+		if err != nil {
+			return err
+		}
 		for _, key := range removed {
 			if key == p.Owner && !slices.Contains(p.Writers, key) {
 				return hintf(fmt.Errorf("--remove: %s is the owner, who can always write", key.Fingerprint()), "abad topic transfer changes the owner")
@@ -142,13 +148,19 @@ func changeWriters(c *cli.Context) error {
 			}
 		}
 		p.Writers = slices.DeleteFunc(p.Writers, func(key topic.Key) bool { return slices.Contains(removed, key) })
-		return cmp.Or(err, addWriters(c, p, "add"))
+		if err := addWriters(c, p, known, "add"); err != nil {
+			return err
+		}
+		if i := slices.IndexFunc(removed, func(key topic.Key) bool { return slices.Contains(p.Writers, key) }); i >= 0 {
+			return usagef("%s is in both --add and --remove", removed[i].Fingerprint())
+		}
+		return nil
 	})
 }
 
 // addWriters applies --anybody, and a flag with keys.
-func addWriters(c *cli.Context, p *topic.Policy, flag string) error {
-	added, err := publicKeys("--"+flag, nil, keysOf(c, flag)...)
+func addWriters(c *cli.Context, p *topic.Policy, known []topic.Key, flag string) error {
+	added, err := publicKeys("--"+flag, known, keysOf(c, flag)...)
 	if c.IsSet("anybody") {
 		p.Anybody = c.Bool("anybody")
 	}
@@ -169,19 +181,24 @@ func transferTopic(c *cli.Context) error {
 	if c.NArg() == 1 {
 		return usagef("KEY, the new owner's public key, is missing")
 	}
-	return setPolicy(c, false, func(p *topic.Policy) (err error) {
-		p.Owner, err = onePublicKey("KEY", p.Writers, c.Args().Get(1))
+	return setPolicy(c, false, c.Args().Tail(), func(p *topic.Policy, known []topic.Key) (err error) {
+		p.Owner, err = onePublicKey("KEY", known, c.Args().Get(1))
 		return err
 	})
 }
 
-// setPolicy replaces the policy of a new topic or of one that exists, unless somebody else does so first.
-func setPolicy(c *cli.Context, create bool, change func(*topic.Policy) error) error {
+// setPolicy replaces the policy of a new topic or of one that exists, unless somebody else does so first. change gets the keys
+// that the fingerprints among keyArgs may mean.
+func setPolicy(c *cli.Context, create bool, keyArgs []string, change func(p *topic.Policy, known []topic.Key) error) error {
 	name, err := topicName(c)
 	if err != nil {
 		return err
 	}
-	signer, me, err := loadSigner(c)
+	nonce, err := givenNonce(c)
+	if err != nil {
+		return err
+	}
+	signer, me, err := loadSigner(c.Context, c)
 	if err != nil {
 		return err
 	}
@@ -195,11 +212,23 @@ func setPolicy(c *cli.Context, create bool, change func(*topic.Policy) error) er
 		if t.Policy.Owner != me {
 			return fmt.Errorf("only the owner can change the topic %q: that is %s, and --sign is %s", name, t.Policy.Owner.Fingerprint(), me.Fingerprint())
 		}
-		if err := change(&t.Policy); err != nil {
+		known, err := keysOfCluster(c.Context, node, t, keyArgs)
+		if err != nil {
+			return err
+		}
+		if err := change(&t.Policy, known); err != nil {
+			return err
+		}
+		signed, err := signEntry(c.Context, node, signer, topic.Entry{Topic: name, Nonce: nonce, Policy: &t.Policy, IfVersion: t.Version})
+		if err != nil {
 			return err
 		}
 		defer sayWaiting(c.App.ErrWriter, "the cluster to decide")()
-		receipt, err := node.Append(c.Context, signer, topic.Entry{Topic: name, Policy: &t.Policy, IfVersion: t.Version})
+		var receipt api.TopicReceipt
+		receipts, err := node.AppendSigned(c.Context, signed)
+		if err == nil {
+			receipt, err = receipts[0], receipts[0].Err()
+		}
 		if c.Bool("json") && receipt.Outcome != "" {
 			err = cmp.Or(printJSON(c, receipt), err)
 		}

@@ -2,13 +2,14 @@ package main
 
 import (
 	"bytes"
-	"crypto"
+	"context"
 	"errors"
 	"fmt"
 	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
+	"regexp"
 	"runtime"
 	"slices"
 	"strings"
@@ -16,6 +17,8 @@ import (
 	"github.com/charmbracelet/x/term"
 	"github.com/urfave/cli/v2"
 
+	"abad/api"
+	"abad/client"
 	"abad/internal/pace"
 	"abad/internal/text"
 	"abad/topic"
@@ -28,7 +31,8 @@ func keygenCommand() *cli.Command {
 		Usage:     "create a key with which to sign entries",
 		UsageText: "abad topic keygen [OPTIONS] FILE",
 		Description: "Writes a new private key to FILE and its public key to FILE.pub, like ssh-keygen -t ed25519, and prints\n" +
-			"the fingerprint. Keep FILE secret, and send FILE.pub to the owner of the topic.\n\n" +
+			"the fingerprint, or with --json also the public key. Keep FILE secret, and send FILE.pub to the owner\n" +
+			"of the topic.\n\n" +
 			"Example:\n   abad topic keygen billing",
 		Flags:  []cli.Flag{&cli.BoolFlag{Name: "passphrase", Usage: "ask for a passphrase on the terminal, and encrypt the key with it"}, jsonFlag()},
 		Action: createKey,
@@ -59,31 +63,10 @@ func createKey(c *cli.Context) (err error) {
 	} else if err != nil {
 		return err
 	}
+	if c.Bool("json") {
+		return printJSON(c, map[string]string{"fingerprint": key.Fingerprint(), "key": key.String()})
+	}
 	return printFact(c, "fingerprint", key.Fingerprint())
-}
-
-func signFlag() cli.Flag {
-	return &cli.StringFlag{Name: "sign", TakesFile: true, EnvVars: []string{"ABAD_SIGN"}, Usage: "`FILE` with the Ed25519 SSH key to sign with: a private key, or a public key that is in the SSH agent"}
-}
-
-// loadSigner reads --sign.
-func loadSigner(c *cli.Context) (crypto.Signer, topic.Key, error) {
-	const hint = "it is the file with your Ed25519 SSH key; abad topic keygen FILE creates one"
-	file := c.String("sign")
-	if file == "" {
-		return nil, topic.Key{}, hintf(usagef("--sign is missing"), hint)
-	}
-	signer, err := sshkey.Load(file, func() ([]byte, error) { return askSecret(c, "passphrase of "+text.Printable(file)) })
-	switch {
-	case errors.Is(err, errNoTerminal):
-		return nil, topic.Key{}, hintf(fmt.Errorf("--sign: %w", err), "add the key to an SSH agent with ssh-add, or use one without a passphrase")
-	case errors.Is(err, fs.ErrNotExist), errors.Is(err, topic.ErrKeyType):
-		return nil, topic.Key{}, hintf(fmt.Errorf("--sign: %w", err), hint)
-	case err != nil:
-		return nil, topic.Key{}, fmt.Errorf("--sign: %w", err)
-	}
-	key, err := topic.KeyOf(signer)
-	return signer, key, err
 }
 
 var errNoTerminal = errors.New("there is no terminal on which to ask for the passphrase")
@@ -128,23 +111,26 @@ func keysOf(c *cli.Context, flag string) []string { return *c.Generic(flag).(*ke
 
 const fingerprintPrefix = "SHA256:"
 
-// publicKeys reads arguments that are files with keys, keys, or fingerprints of known keys. what names them in errors.
+var (
+	fingerprint = regexp.MustCompile(fingerprintPrefix + `[A-Za-z0-9+/]{43}`)
+	// publicKeyText tells a key, in any form, from the name of a file that is missing.
+	publicKeyText = regexp.MustCompile(`AAAA|BEGIN |SHA256:|MD5:|^MCow|^age1\w{58}|^\s*[{\[]|^(?:ssh|ecdsa|sk)-\S+ |^(?:[0-9a-f]{2}:){15}`)
+)
+
+// publicKeys reads arguments that are files with keys, keys, or fingerprints. A fingerprint must be that of a known key, or
+// of a .pub file in the working directory. what names the arguments in errors.
 func publicKeys(what string, known []topic.Key, args ...string) (keys []topic.Key, err error) {
 	for _, arg := range args {
 		some, err := sshkey.ReadPublic(arg)
 		_, noFile := errors.AsType[*fs.PathError](err)
 		switch arg = text.Unquote(arg); {
-		case noFile && strings.HasPrefix(arg, fingerprintPrefix):
-			i := slices.IndexFunc(known, func(key topic.Key) bool { return key.Fingerprint() == arg })
-			if i < 0 {
-				return nil, hintf(fmt.Errorf("%s: the topic lists no writer with the fingerprint %q", what, arg), "pass the public key itself, or its .pub file")
-			}
-			some, err = known[i:i+1], nil
-		case noFile && strings.Contains(arg, " AAAA"):
-			some = make([]topic.Key, 1)
-			if some[0], err = topic.ParseKey(arg); strings.Count(arg, " AAAA") > 1 {
-				err = errors.New("the text has several keys: pass them one by one, or in a file")
-			}
+		case !noFile:
+		case text.IsPrivateKey(arg):
+			err = errors.New("it is a private key: pass the public key, or the name of a file")
+		case len(fingerprintsIn(arg)) > 0:
+			some, err = keysWith(fingerprintsIn(arg), known)
+		case publicKeyText.MatchString(arg), text.MayBePrivateKey(arg):
+			some, err = sshkey.ParsePublic([]byte(arg))
 		}
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", what, err)
@@ -152,6 +138,78 @@ func publicKeys(what string, known []topic.Key, args ...string) (keys []topic.Ke
 		keys = append(keys, some...)
 	}
 	return keys, nil
+}
+
+// fingerprintsIn returns those in a text without keys, such as a line of abad topic show or ssh-keygen -l.
+func fingerprintsIn(arg string) []string {
+	if strings.Contains(fingerprint.ReplaceAllString(arg, ""), "AAAA") {
+		return nil
+	}
+	return fingerprint.FindAllString(arg, -1)
+}
+
+// keysWith finds keys by their fingerprints. It need not trust the places where it looks: no two keys have the same.
+func keysWith(fingerprints []string, known []topic.Key) (keys []topic.Key, err error) {
+	known = slices.Concat(known, localKeys())
+	for _, wanted := range fingerprints {
+		i := slices.IndexFunc(known, func(key topic.Key) bool { return key.Fingerprint() == wanted })
+		if i < 0 {
+			return nil, hintf(fmt.Errorf("no known key has the fingerprint %q", wanted), "pass the public key itself, or its .pub file")
+		}
+		keys = append(keys, known[i])
+	}
+	return keys, nil
+}
+
+// localKeys returns the keys of the .pub files in the working directory, where abad topic keygen leaves them.
+func localKeys() (keys []topic.Key) {
+	files, _ := filepath.Glob("*.pub") // the pattern is valid
+	for _, file := range files {
+		if regular(file) {
+			some, _ := sshkey.ReadPublic(file) // nobody has asked for this file
+			keys = append(keys, some...)
+		}
+	}
+	return keys
+}
+
+// keysOfCluster returns the keys that the fingerprints in args may mean: the signer, who is the topic's owner, its writers, and if
+// these are not enough, whichever of them its earlier policies and the other topics have.
+func keysOfCluster(ctx context.Context, node *client.Client, t api.Topic, args []string) ([]topic.Key, error) {
+	known := append([]topic.Key{t.Policy.Owner}, t.Policy.Writers...)
+	missing := map[string]bool{}
+	for _, arg := range args {
+		for _, wanted := range fingerprintsIn(arg) {
+			if _, err := keysWith([]string{wanted}, known); err != nil {
+				missing[wanted] = true
+			}
+		}
+	}
+	complete := func(p *topic.Policy) bool {
+		for _, key := range append([]topic.Key{p.Owner}, p.Writers...) {
+			if missing[key.Fingerprint()] {
+				delete(missing, key.Fingerprint())
+				known = append(known, key)
+			}
+		}
+		return len(missing) == 0
+	}
+	if len(missing) == 0 {
+		return known, nil
+	}
+	if t.Count > 0 || t.Version > 0 {
+		for e, err := range node.Entries(ctx, api.TopicQuery{Topic: t.Name, Changes: true}) {
+			if err != nil || e.Policy != nil && complete(e.Policy) {
+				return known, err
+			}
+		}
+	}
+	for other, err := range node.Topics(ctx, "") {
+		if err != nil || complete(&other.Policy) {
+			return known, err
+		}
+	}
+	return known, nil
 }
 
 func onePublicKey(what string, known []topic.Key, arg string) (topic.Key, error) {

@@ -1,11 +1,13 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"crypto"
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/urfave/cli/v2"
@@ -15,6 +17,7 @@ import (
 	"abad/internal/pace"
 	"abad/internal/text"
 	"abad/topic"
+	"abad/topic/sshkey"
 )
 
 // headPoll is the pause before asking again for a proof that a node does not have yet.
@@ -24,13 +27,13 @@ const headPoll = 200 * time.Millisecond
 type author struct {
 	signer   crypto.Signer
 	key      topic.Key
-	entry    topic.Entry // without a nonce and a value
+	entry    topic.Entry // without a value; with a nonce only after --nonce
 	maxValue int         // of the cluster; 0 if it is unknown
 }
 
 // authorFlags returns nil without --topic.
-func authorFlags(c *cli.Context) (a *author, err error) {
-	if err := checkTopicFlags(c, []string{"sign", "if-count"}, []string{"sealed"}); err != nil || !c.IsSet("topic") {
+func authorFlags(c *cli.Context, timeout time.Duration) (a *author, err error) {
+	if err := checkTopicFlags(c, []string{"sign", "if-count", "nonce"}, []string{"sealed"}); err != nil || !c.IsSet("topic") {
 		return nil, err
 	}
 	a = new(author)
@@ -46,11 +49,22 @@ func authorFlags(c *cli.Context) (a *author, err error) {
 	default:
 		a.entry.IfCount = new(uint64(count))
 	}
-	a.signer, a.key, err = loadSigner(c)
+	switch a.entry.Nonce, err = givenNonce(c); {
+	case err != nil:
+		return nil, err
+	case a.entry.Nonce != "" && c.IsSet("id"):
+		return nil, usagef("--id and --nonce cannot be combined: both set the nonce")
+	case a.entry.Nonce != "" && (c.NArg() > 1 || c.Args().First() == text.Dash): // equal values would count once
+		return nil, usagef("--nonce applies to a single value, but several were given")
+	}
+	ctx, cancel := context.WithTimeoutCause(c.Context, timeout, timedOut(timeout))
+	defer cancel()
+	a.signer, a.key, err = loadSigner(ctx, c)
 	return a, err
 }
 
-// appendEntries signs values, and appends them in their order. The nonce of each is an id, so --id can repeat it.
+// appendEntries signs values, and appends them in their order. Without --nonce, the nonce of each is an id, so --id can
+// repeat it.
 func (s *submitter) appendEntries(ctx context.Context, list []item) []outcome {
 	outcomes := make([]outcome, len(list))
 	var entries []*topic.Signed
@@ -60,8 +74,11 @@ func (s *submitter) appendEntries(ctx context.Context, list []item) []outcome {
 		if o.receipt.ID = client.NewID(); s.id != nil {
 			o.receipt.ID = *s.id
 		}
-		e.Nonce, e.Value = o.receipt.ID.String(), list[i].value
-		signed, err := s.node.Sign(ctx, s.author.signer, e)
+		e.Nonce, e.Value = cmp.Or(e.Nonce, o.receipt.ID.String()), list[i].value
+		signed, err := signEntry(ctx, s.node, s.author.signer, e)
+		if err != nil && (ctx.Err() != nil || errors.Is(err, sshkey.ErrAgentSilent)) { // none of them is sent
+			return slices.Repeat([]outcome{{err: err, final: true}}, len(list))
+		}
 		if most := s.author.maxValue; err == nil && most > 0 && len(signed.Encode()) > most { // the node would refuse all
 			err = fmt.Errorf("the entry has %d bytes with its header and signature, and the limit is %d", len(signed.Encode()), most)
 		}
@@ -94,14 +111,17 @@ func (s *submitter) appendEntries(ctx context.Context, list []item) []outcome {
 	return outcomes
 }
 
+// stillLogged is what somebody must know whose entry was refused, if its value was not meant for everybody.
+const stillLogged = "the entry does not count, but its value is in the log all the same"
+
 // refusal returns why an entry does not count, or nil.
 func (a *author) refusal(r api.TopicReceipt) error {
 	switch {
 	case r.Outcome == api.EntryNotAllowed:
 		return hintf(fmt.Errorf("the key %s is not allowed to write to the topic %q, whose count is %d", a.key.Fingerprint(), r.Topic, r.Count),
-			"abad topic show %s shows the owner, who can add the key with abad topic writers", r.Topic)
+			"%s; abad topic show %s shows the owner, who can add the key with abad topic writers", stillLogged, r.Topic)
 	case r.Outcome == api.EntryConditionFailed && a.entry.IfCount != nil:
-		return hintf(fmt.Errorf("%w, not %d", r.Err(), *a.entry.IfCount), "abad get --topic %s prints the last entry", r.Topic)
+		return hintf(fmt.Errorf("%w, not %d", r.Err(), *a.entry.IfCount), "%s; abad get --topic %s prints the last entry", stillLogged, r.Topic)
 	}
 	return r.Err()
 }

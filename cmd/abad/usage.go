@@ -235,8 +235,12 @@ func notOf(command *cli.Command, name, why string) string {
 			continue
 		}
 		switch flag.(type) {
-		case *cli.IntFlag:
+		case *cli.IntFlag, *cli.IntSliceFlag:
 			return "is not a whole number"
+		case *cli.Uint64Flag:
+			return "is not a whole number of 0 or more"
+		case *cli.Float64Flag, *cli.Float64SliceFlag:
+			return "is not a number"
 		case *cli.DurationFlag:
 			return "is not a duration like 30s or 2m"
 		case *cli.BoolFlag:

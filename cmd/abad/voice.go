@@ -199,7 +199,7 @@ func progress(out io.Writer) (show func(format string, args ...any)) {
 		return func(string, ...any) {}
 	}
 	return func(format string, args ...any) {
-		fmt.Fprint(text.Behind(out), "\r\x1b[K", text.Redact(text.Printable(fmt.Sprintf(format, args...))))
+		fmt.Fprint(text.Behind(out), "\r\x1b[K", text.Conceal(text.Printable(fmt.Sprintf(format, args...))))
 	}
 }
 

@@ -1,0 +1,113 @@
+package main
+
+import (
+	"bytes"
+	"io"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/urfave/cli/v2"
+)
+
+// everyCommand visits all commands but the library's help, which can end the process.
+func everyCommand(visit func(names []string, command *cli.Command)) {
+	eachCommand(newApp().Commands, "abad", func(path string, c *cli.Command) {
+		if c.Name != "help" {
+			visit(strings.Fields(path)[1:], c)
+		}
+	})
+}
+
+// refused fails unless a command line is a usage error that says want.
+func refused(t *testing.T, want string, args ...string) {
+	t.Helper()
+	_, errs, err := runInProcess(t, args...)
+	said := bytes.NewBufferString(errs)
+	if err == nil || printError(said, err) != exitUsage || !strings.Contains(said.String(), want) {
+		t.Errorf("abad %q is no usage error with %q: %s", args, want, said)
+	}
+}
+
+func TestNoFlagIsDropped(t *testing.T) {
+	app := newApp()
+	app.ErrWriter = io.Discard
+	lists := []string{"topic create --writer", "topic writers --add", "topic writers --remove", "bench --rate", "bench --kill", "bench --stop",
+		"reopen --after", "sim --byzantine", "sim flp --nodes", "sim flp --coin"}
+	everyCommand(func(names []string, command *cli.Command) {
+		check := func(words ...string) error { return checkFlags(app, slices.Concat([]string{"abad"}, names, words)) }
+		for _, f := range command.Flags {
+			flag := "--" + f.Names()[0]
+			line := strings.Join(names, " ") + " " + flag
+			if err := check(flag+"=1", flag+"=0"); (err == nil) != slices.Contains(lists, line) {
+				t.Errorf("abad %s with two values: %v", line, err)
+			}
+			if err := check(flag+"=1", flag+"=1"); err != nil {
+				t.Errorf("abad %s with one value twice: %v", line, err)
+			}
+			if err := check(flag + "="); (err == nil) != (flag == "--token" || flag == "--ca") {
+				t.Errorf("abad %s without a value: %v", line, err)
+			}
+		}
+	})
+	refused(t, "--topic is given twice", "submit", "--topic", "a", "x", "-topic=b", "y")
+	refused(t, "commas between", "log", "--api", "http://127.0.0.1:1", "--api", "http://127.0.0.1:2")
+	refused(t, "--home is given twice", "token", "--home", "a", "list", "--home", "b")
+	refused(t, "-f and --follow are the same flag", "log", "-f", "--follow=false")
+	refused(t, "--patience and --bootstrap-timeout are the same flag", "start", "--patience", "1s", "--bootstrap-timeout", "2s")
+	refused(t, "--if-count: the value is empty", "submit", "--topic", "a", "--if-count", "", "x")
+	refused(t, "--key: the value is empty", "get", "--key", " ", "x")
+	refused(t, "--id needs a value, but the flag --json follows it", "submit", "--id", "--json", "x")
+	refused(t, "is not a whole number of 0 or more", "sim", "--seed", "-1")
+	if err := checkFlags(app, strings.Fields("abad submit --json --json=true --id=--json -- --id a --id b")); err != nil {
+		t.Error(err)
+	}
+}
+
+func TestNoArgumentIsDropped(t *testing.T) {
+	t.Chdir(t.TempDir())
+	t.Setenv("ABAD_API", deaf(t))
+	everyCommand(func(names []string, command *cli.Command) {
+		usage := options.ReplaceAllString(command.UsageText, "")
+		if len(command.Subcommands) == 0 && (strings.Contains(usage, "...") && !strings.Contains(usage, "]...")) {
+			return // it takes any number
+		}
+		_, errs, err := runInProcess(t, append(names, "1", "2", "3")...)
+		said := bytes.NewBufferString(errs)
+		if err == nil || printError(said, err) != exitUsage || !strings.Contains(said.String(), "unexpected argument") && !strings.Contains(said.String(), "unknown command") {
+			t.Errorf("abad %s with three arguments: %s", names, said)
+		}
+	})
+}
+
+func TestIgnoredFlagsAreNamed(t *testing.T) {
+	commands := map[string]*cli.Command{}
+	everyCommand(func(names []string, command *cli.Command) { commands[strings.Join(names, " ")] = command })
+	for _, rule := range ignoredFlags {
+		for name := range strings.FieldsSeq(rule.flags + " " + rule.with + " " + rule.without) {
+			if findFlag(commands[rule.command], name) == nil {
+				t.Errorf("abad %s has no --%s", rule.command, name)
+			}
+		}
+	}
+	t.Setenv("ABAD_HOME", "node0")
+	t.Setenv("ABAD_KEY", "cluster.toml")
+	for line, want := range map[string]string{
+		"submit --key k x":                "--key is ignored without --verify or --sealed",
+		"submit --key k --verify=false x": "--key is ignored without --verify or --sealed",
+		"submit --key k --verify x":       "",
+		"submit x":                        "",
+		"sim --seeds 5 --for 1s":          "--seeds is ignored with --for",
+		"member --api a list":             "--api is ignored while ABAD_HOME is set",
+	} {
+		var said strings.Builder
+		app := newApp()
+		app.ErrWriter = &said
+		if want != "" {
+			want = "abad: warning: " + want + "\n"
+		}
+		if err := checkFlags(app, strings.Fields("abad "+line)); err != nil || said.String() != want {
+			t.Errorf("abad %s: %v, %q", line, err, said.String())
+		}
+	}
+}
