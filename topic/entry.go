@@ -272,12 +272,12 @@ func (s *Signed) Split() (header string, value []byte) {
 func (s *Signed) Digest() bft.Hash { return s.digest }
 
 // Cost returns how many bytes a value is charged to quotas in addition to its size. For an entry, that pays for what
-// nodes keep after they have pruned it.
+// nodes keep after they have pruned it: its record, and its policy or its value while that is current.
 func Cost(payload []byte) int64 {
 	switch {
 	case !Is(payload):
 		return 0
-	case bytes.Contains(payload[:min(len(payload), MaxOverhead)], []byte("\nif-version ")):
+	case len(payload) <= MaxOverhead+MaxCurrent: // as every change is
 		return indexCost + int64(len(payload))
 	}
 	return indexCost

@@ -216,8 +216,9 @@ func TestVerifyAllFindsEachBadSignature(t *testing.T) {
 
 func TestCost(t *testing.T) {
 	entry, policy := must(Sign(private, plain())).Encode(), must(Sign(private, largest)).Encode()
-	got := []int64{Cost(nil), Cost([]byte("a plain value")), Cost(entry), Cost(policy)}
-	if want := []int64{0, 0, indexCost, indexCost + int64(len(policy))}; !slices.Equal(got, want) {
+	large := append([]byte(magic), make([]byte, MaxOverhead+MaxCurrent+1-len(magic))...)
+	got := []int64{Cost(nil), Cost([]byte("a plain value")), Cost(entry), Cost(policy), Cost(large[:len(large)-1]), Cost(large)}
+	if want := []int64{0, 0, indexCost + int64(len(entry)), indexCost + int64(len(policy)), indexCost + int64(MaxOverhead+MaxCurrent), indexCost}; !slices.Equal(got, want) {
 		t.Errorf("%v, want %v", got, want)
 	}
 }
