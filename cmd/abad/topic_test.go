@@ -124,7 +124,8 @@ func TestPrunedEntries(t *testing.T) {
 		}
 		return nil
 	}))
-	if err := os.WriteFile("proof", []byte(succeed(t, "proof --topic t --key "+key)), 0o600); err != nil {
+	pages, _, _ := strings.Cut(succeed(t, "proof --topic t --key "+key), "abad: warning: ")
+	if err := os.WriteFile("proof", []byte(pages), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	for line, want := range map[string]string{
