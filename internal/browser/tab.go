@@ -15,6 +15,7 @@ import (
 	"testing"
 	"time"
 
+	cdpbrowser "github.com/chromedp/cdproto/browser"
 	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/cdproto/log"
@@ -153,6 +154,33 @@ func (tab *Tab) Click(css string) {
 			tab.t.Fatalf("%s cannot be clicked", css)
 		}
 	}
+}
+
+// Download clicks on an element, and returns the file that the browser saves under a name.
+func (tab *Tab) Download(css, name string) []byte {
+	tab.t.Helper()
+	dir, c := tab.t.TempDir(), chromedp.FromContext(tab.Ctx)
+	_, err := cdp.Call(tab.Ctx, c.Browser, cdpbrowser.SetDownloadBehavior, cdpbrowser.SetDownloadBehaviorParams{
+		Behavior: cdpbrowser.SetDownloadBehaviorBehaviorAllow, BrowserContextID: c.BrowserContextID, DownloadPath: dir,
+	})
+	tab.check(err)
+	tab.Click(css)
+	for late := time.Now().Add(Patience); time.Now().Before(late); <-time.After(50 * time.Millisecond) {
+		if data, _ := os.ReadFile(filepath.Join(dir, name)); len(data) > 0 { // it has another name until it is whole
+			return data
+		}
+	}
+	tab.t.Fatalf("%s is not downloaded; the page says: %s", name, tab.Eval("document.body.innerText"))
+	return nil
+}
+
+// Zone sets the user's time zone, like Asia/Kolkata.
+func (tab *Tab) Zone(name string) {
+	tab.t.Helper()
+	tab.do(chromedp.Func(func(ctx context.Context, target *chromedp.Target) error {
+		_, err := cdp.Call(ctx, target, emulation.SetTimezoneOverride, emulation.SetTimezoneOverrideParams{TimezoneID: name})
+		return err
+	}))
 }
 
 // Type and Put act on the element that a CSS selector finds.

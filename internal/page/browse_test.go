@@ -5,6 +5,7 @@ package page_test
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
@@ -173,6 +174,7 @@ func TestSearch(t *testing.T) {
 	for fragment, want := range map[string]string{
 		"#/topics/../status": "is not the name of a topic", "#/topics/%2e%2e/backup": "“../backup” is not", "#/log/1/../x": "is not a position",
 		"#/topics/audit?entry=-1": "is not a number", "#/topics/audit?writer=x": "is not a key", "#/what": "no such view",
+		"#/topics/audit?since=2027-02-30": "is not a date", "#/topics/audit?since=2027-02-01&until=2027-02-01": "the range is empty",
 		"#/topics/audit?entry=2": "There is no entry 2.", "#/topics/absent": "There is no topic with this name.",
 	} {
 		visit(p, fragment)
@@ -189,6 +191,9 @@ func TestAtAFollower(t *testing.T) {
 	n := must(abad.Open(home, quiet))
 	testnet.Go(t, n.Run)
 	must(n.Append(t.Context(), ann, topic.Entry{Topic: "audit", Value: []byte("copied")}))
+	if _, err := n.Append(t.Context(), eve, topic.Entry{Topic: "audit", Value: []byte("intruding")}); !errors.Is(err, topic.ErrNotAllowed) {
+		t.Fatal(err)
+	}
 	port := must(freeport.Reserve(1))
 	t.Cleanup(func() { freeport.Release(port) })
 	testnet.Go(t, func(ctx context.Context) error {
@@ -203,11 +208,13 @@ func TestAtAFollower(t *testing.T) {
 	})
 	p := browser.Open(t, url)
 	shows(t, p, "#verdict-headline", "This follower is up to date")
-	shows(t, p, values, "copied")
+	shows(t, p, "#found tbody .wide", "refused: not allowed to audit intruding", "to audit copied")
 	p.Click("#found .mark.topic")
 	says(p, "verified 1 signature.")
 	p.Click("#prove")
 	says(p, "these are all of them")
+	p.Download("#download", "audit.proof.jsonl")
+	says(p, "the whole topic: 1 entry")
 	p.Quiet()
 	p.AtHome()
 }

@@ -18,6 +18,7 @@ import (
 	"abad/internal/node"
 	"abad/internal/server/apitest"
 	"abad/internal/testnet"
+	"abad/proof"
 	"abad/topic"
 )
 
@@ -75,7 +76,15 @@ func TestPruned(t *testing.T) {
 	shows(t, p, "#found tbody .wide", "new", "pruned its value and signature are no longer here")
 	says(p, "verified 1 signature.")
 	p.Click("#prove")
-	says(p, "these are all of them")
+	says(p, "these are all of them. 1 value is missing")
+	if proved, values := downloaded(t, p, "audit.proof.jsonl", c.Cluster, proof.Range{}); proved.Missing != 1 || len(values) != 2 {
+		t.Errorf("the file has %q, and lacks %d values", values, proved.Missing)
+	}
+	says(p, "1 value is missing from it")
+	says(p, "--allow-missing")
+	pictures(t, p, "pruned")
+	visit(p, "#/topics/audit?entry=1")
+	shows(t, p, "#found .whole", "pruned its value and signature are no longer here")
 	visit(p, "#/log/1.0")
 	says(p, "The values of this block are pruned here")
 }

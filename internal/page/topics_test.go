@@ -121,10 +121,10 @@ func TestHostileEntries(t *testing.T) {
 	p := browser.Open(t, c.URLs[0])
 	shows(t, p, "#log li:last-child .what", "to audit "+shown)
 	visit(p, "#/log")
-	shows(t, p, "#found tbody tr:is(:first-child, :nth-child(n+3)) .wide", "1b 5b 32 4a", "to audit pay Eve", "to audit "+shown)
+	shows(t, p, "#found tbody tr:is(:first-child, :nth-child(n+3)) .wide", "1b 5b 32 4a", "ignored: repeated or invalid to audit pay Eve", "to audit "+shown)
 	shows(t, p, "#found .mark.topic", "to audit", "to audit")
 	p.Click("#found tbody tr:nth-child(3) th a")
-	says(p, "Only the topic shows whether this one does")
+	says(p, "Only the topic proves that one does")
 	if got := p.Eval(`document.querySelector("#found").textContent`); strings.Contains(got, keyOf(ann).Fingerprint()) || strings.Contains(got, keyOf(ann).String()) {
 		t.Errorf("a forged entry has a writer: %s", got)
 	}
@@ -174,6 +174,8 @@ func TestThePageRefusesForgedTopics(t *testing.T) {
 		p.Click("#prove")
 		says(p, step)
 		shows(t, p, values)
+		p.Click("#download")
+		says(p, "the proof is not downloaded: "+step)
 	}
 	forge.Store(new(func(page *api.TopicPage) { page.Entries[1].Value = []byte("too") }))
 	reload(t, p)

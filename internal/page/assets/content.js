@@ -6,7 +6,7 @@ import { bytes, hex, readable, visible } from "./format.js";
 import { isTopicName, toTopic } from "./links.js";
 import { contentOf, isShut, mark, reason } from "./sealed.js";
 
-/** @typedef {{block: number, index: number, id: string, value: string, type?: string, sealed?: string, text?: string}} Value api.Entry */
+/** @typedef {{block: number, index: number, id: string, value: string, type?: string, sealed?: string, text?: string, outcome?: string}} Value api.Entry; outcomes.js adds the outcome */
 
 /** How many characters a row shows, and how many the page of one value. Browsers take seconds to lay out a megabyte. */
 export const brief = 200, full = 64 << 10;
@@ -37,6 +37,20 @@ export function asEntry(value) {
   return found && isTopicName(found[1]) ? { topic: found[1], change: found[2] === "version", data: data.subarray(found[0].length) } : null;
 }
 
+// What is said of an entry that does not count.
+const refusals = new Map([
+  ["not_allowed", "refused: not allowed"],
+  ["condition_failed", "refused: condition failed"],
+  ["ignored", "ignored: repeated or invalid"],
+]);
+
+/** outcomeMark is empty only for an entry that counts. @param {Value} value */
+export function outcomeMark({ outcome = "" }) {
+  const refusal = refusals.get(outcome);
+  return el("span", { class: "outcome" }, ["appended", "changed"].includes(outcome) ? null
+    : [el("span", { class: refusal ? "mark refused" : "mark shut" }, refusal ?? "outcome unknown"), " "]);
+}
+
 /**
  * describe shows a value of the log.
  * @param {Value} value
@@ -49,7 +63,7 @@ export function describe(value, most, linked = true) {
     return [value.type ? el("b", {}, value.type + " ") : null, mark(value),
       isShut(value) ? el("i", { class: "content" }, reason(value.sealed)) : content(contentOf(value), most)];
   }
-  const title = "Sent to this topic. Only the topic shows whether it counts, and who wrote it.";
-  return [el(linked ? "a" : "span", { class: "mark topic", href: linked && toTopic(entry.topic), title }, "to " + entry.topic), " ",
+  const title = "Sent to this topic. Only the topic shows who wrote it, and proves that it counts.";
+  return [outcomeMark(value), el(linked ? "a" : "span", { class: "mark topic", href: linked && toTopic(entry.topic), title }, "to " + entry.topic), " ",
     entry.change ? el("i", { class: "content" }, "a request to set the owner and the writers") : content(entry.data, most)];
 }

@@ -23,10 +23,10 @@ export function bytes(n) {
   return n === 1 ? "1 byte" : n + " bytes";
 }
 
-// clock shows a time in the zone of the browser, and names the zone.
+// clock shows a time in the zone of the browser, and names the zone. With the date, that is its offset, which --since takes anywhere.
 export function clock(time, withDate = false) {
   const date = new Date(time);
-  const hours = date.toLocaleTimeString("en-GB", { hour: "2-digit", minute: "2-digit", second: "2-digit", timeZoneName: "short" });
+  const hours = date.toLocaleTimeString("en-GB", { hour: "2-digit", minute: "2-digit", second: "2-digit", timeZoneName: withDate ? "shortOffset" : "short" });
   return withDate ? date.toLocaleDateString("en-CA") + " " + hours : hours;
 }
 

@@ -60,3 +60,12 @@ export function parseNumber(text) {
   if (text !== null && !/^[1-9]\d{0,14}$/.test(text)) throw new Error(`“${text}” is not a number from 1 on`);
   return Number(text);
 }
+
+/**
+ * parseDate returns "" for a parameter that is not there.
+ * @param {string | null} text
+ */
+export function parseDate(text) {
+  if (text !== null && !(/^[1-9]\d{3}-\d\d-\d\d$/.test(text) && new Date(text).toJSON()?.startsWith(text))) throw new Error(`“${text}” is not a date like 2027-01-31`);
+  return text ?? "";
+}

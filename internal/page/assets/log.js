@@ -5,6 +5,7 @@ import { describe } from "./content.js";
 import { byID, el, keyed, text } from "./dom.js";
 import { count, plural } from "./format.js";
 import { toValue } from "./links.js";
+import { learnOutcomes } from "./outcomes.js";
 
 const shown = 9; // values
 const letters = 120; // of a value
@@ -19,10 +20,11 @@ export async function look({ status, activity }) {
   if (empty || status.height === height) return;
   const from = start(activity.blocks.filter((block) => block.height >= status.first));
   const values = from ? (await get(`/v1/log?from=${from}&limit=${shown}&records=true`)).values : [];
-  height = values.some((v) => v.sealed === "pending") ? -1 : status.height; // then they are read again
+  const known = await learnOutcomes(values, status);
+  height = !known || values.some((v) => v.sealed === "pending") ? -1 : status.height; // then they are read again
   const last = Math.max(status.height, values.at(-1)?.block ?? 0); // blocks may have come since the status
   text(byID("log-note"), `${plural(last, "block")}, the same on every node`);
-  keyed(byID("log"), values.reverse(), (v) => `${v.block}.${v.index}${v.sealed === "pending" ? "?" : ""}`, row);
+  keyed(byID("log"), values.reverse(), (v) => `${v.block}.${v.index}${v.sealed === "pending" ? "?" : ""} ${v.outcome}`, row);
 }
 
 // start is the place from which on the newest values are.

@@ -5,9 +5,10 @@ import { ProofError } from "./abad-proof.js";
 import { get } from "./api.js";
 import { brief, content, full } from "./content.js";
 import { el, keyed, text } from "./dom.js";
+import { downloader } from "./download.js";
 import { readList } from "./entries.js";
 import { bytes, count, plural, visible } from "./format.js";
-import { isTopicName, parseNumber, place, toTopic, toTopics, toValue, withQuery } from "./links.js";
+import { isTopicName, parseDate, parseNumber, place, toTopic, toTopics, toValue, withQuery } from "./links.js";
 import { typedKey, validKey } from "./proof.js";
 import { fact, failure, heading, link, pager, pageSize, table, time, whenChanged } from "./view.js";
 import { keyName, writerLink, writerList } from "./writers.js";
@@ -21,7 +22,9 @@ import { keyName, writerLink, writerList } from "./writers.js";
  * @property {boolean} changes the versions of the policy, in place of the entries
  * @property {number} only the number of one entry or version, or 0
  * @property {number} to the place in the list at which the page ends; 0 for the newest
- * @typedef {{list: List, policy: List, total: number}} State
+ * @property {string} since only the items from this date (UTC) on, or ""
+ * @property {string} until only those before this date, or ""
+ * @typedef {{list: List, policy: List, total: number, begin: number, end: number}} State the items between the dates are those after begin, up to end
  */
 
 /** @param {string} name @param {URLSearchParams} parameters @returns {Selection} */
@@ -31,15 +34,22 @@ function select(name, parameters) {
   const only = parseNumber(parameters.get(changes ? "version" : "entry"));
   const writer = changes || only ? undefined : parameters.get("writer") ?? undefined;
   if (writer !== undefined && !/^ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAI[A-P][A-Za-z0-9+/]{42}$/.test(writer)) throw new Error("the writer is not a key like “ssh-ed25519 AAAA…”");
-  return { name, writer, changes, only, to: parseNumber(parameters.get("to")) };
+  const [since, until] = ["since", "until"].map((bound) => (only ? "" : parseDate(parameters.get(bound))));
+  if (until && until <= since) throw new Error("the range is empty: until is not later than since");
+  return { name, writer, changes, only, to: parseNumber(parameters.get("to")), since, until };
 }
 
 /** @param {Selection} selection @param {{key: string} | null} trust @returns {Promise<State>} */
-async function read({ name, writer, changes, only, to }, trust) {
-  const end = only || to, size = only ? 1 : Math.min(pageSize, end || pageSize);
-  const list = await readList(name, { writer, changes, ...(end ? { offset: end - size } : { last: size }) }, size, trust);
+async function read({ name, writer, changes, only, to, since, until }, trust) {
+  const firstFrom = (/** @type {string} */ date) => readList(name, { writer, changes, since: new Date(date).toJSON() }, 1, trust);
+  const first = since ? await firstFrom(since) : null, after = until ? await firstFrom(until) : null;
+  const begin = first?.offset ?? 0, end = after?.offset ?? first?.count;
+  const last = Math.min(only || to || Infinity, end ?? Infinity), size = only ? 1 : Math.max(0, Math.min(pageSize, last - begin));
+  const list = await readList(name, { writer, changes, ...(last < Infinity ? { offset: last - size } : { last: size }) }, Math.max(size, 1), trust);
   const policy = await readList(name, { changes: true, last: 1 }, 1, trust);
-  return { list, policy, total: (writer || changes ? await readList(name, { last: 1 }, 1, trust) : list).count };
+  const total = (writer || changes ? await readList(name, { last: 1 }, 1, trust) : list).count;
+  const height = Math.min(...[first, after, list].map((read) => read?.height ?? Infinity)); // entries between the dates may follow the oldest answer
+  return { list: { ...list, height, entries: list.entries.slice(0, size) }, policy, total, begin, end: end ?? list.count };
 }
 
 /** summary changes when a topic does, and is cheaper than to check its signatures again. @param {string} name */
@@ -56,11 +66,14 @@ async function summary(name) {
  * @returns {import("./view.js").View}
  */
 export function topicView(name, parameters, wake) {
-  const selection = select(name, parameters), { writer, changes, only, to } = selection;
+  const selection = select(name, parameters), { writer, changes, only, to, since, until } = selection;
   const facts = el("dl", { class: "facts" }), body = el(only ? "div" : "tbody"), none = el("p", { class: "note" });
-  const tabs = [el("a", { href: toTopic(name), "aria-current": !changes && "true" }, "Entries"), el("a", { href: toTopic(name, { changes: true }), "aria-current": changes && "true" }, "Changes")];
+  const tabs = [
+    el("a", { href: toTopic(name, { since, until }), "aria-current": !changes && "true" }, "Entries"),
+    el("a", { href: toTopic(name, { changes: true, since, until }), "aria-current": changes && "true" }, "Changes"),
+  ];
   const pages = pager("Newest", "← Newer", "Older →", "Oldest");
-  const said = el("div", { class: "proof" });
+  const said = el("div", { class: "proof" }), download = downloader(selection);
   let proofs = 0; // how often the user has asked for one. From then on, all that the view shows is proved
   const askProof = () => {
     proofs++;
@@ -69,7 +82,7 @@ export function topicView(name, parameters, wake) {
   };
 
   /** @param {State} state */
-  function show({ list, policy, total }) {
+  function show({ list, policy, total, begin, end }) {
     const present = policy.entries[0]?.policy;
     keyed(facts, present ? ["Owner", "Writers"] : [], (/** @type {string} */ role) => role + JSON.stringify(present),
       (/** @type {string} */ role) => present && fact(role, role === "Owner" ? writerLink(name, present.owner) : writerList(name, present)));
@@ -79,12 +92,12 @@ export function topicView(name, parameters, wake) {
     keyed(body, items, (/** @type {typeof items[0]} */ { entry: e, number }) => JSON.stringify([number, e.digest, e.writer, e.time, place(e), e.pruned, e.policy]),
       (/** @type {typeof items[0]} */ { entry, number }) => (only ? details : row)(selection, entry, number));
     text(none, items.length > 0 ? "" : !present ? "There is no topic with this name." : only ? `There is no ${changes ? "version" : "entry"} ${count(only)}.`
-      : list.count > 0 ? "The list is not so long." : writer ? "This key has written no entry." : "This topic has no entries yet.");
+      : (since || until) && begin === end ? `There is no ${changes ? "change" : "entry"} between these dates.` : list.count > 0 ? "The list is not so long." : writer ? "This key has written no entry." : "This topic has no entries yet.");
 
-    const step = only ? 1 : pageSize, end = list.offset + items.length;
-    const at = (/** @type {number} */ n) => toTopic(name, only ? { [changes ? "version" : "entry"]: n } : { writer, changes, to: n < list.count && n });
-    const newer = end < list.count, older = list.offset > 0;
-    pages.set((newer || to > 0) && at(list.count), newer && at(Math.min(end + step, list.count)), older && at(list.offset), older && at(step));
+    const step = only ? 1 : pageSize, last = list.offset + items.length;
+    const at = (/** @type {number} */ n) => toTopic(name, only ? { [changes ? "version" : "entry"]: n } : { writer, changes, since, until, to: n < end && n });
+    const newer = last < end, older = list.offset > begin;
+    pages.set((newer || to > 0) && at(end), newer && at(Math.min(Math.max(last, begin) + step, end)), older && at(list.offset), older && at(begin + step));
   }
 
   const refresh = whenChanged(async () => [await summary(name), proofs], async () => {
@@ -92,7 +105,7 @@ export function topicView(name, parameters, wake) {
     try {
       let state, verdict = [];
       try {
-        if (asked > 0) verdict = provedWords(state = await read(selection, { key: validKey(pasted) }), changes, pasted);
+        if (asked > 0) verdict = provedWords(state = await read(selection, { key: validKey(pasted) }), selection, pasted);
       } catch (error) {
         if (error instanceof ProofError) throw error;
         verdict.push(failure(error, "the proof is not checked: "));
@@ -111,15 +124,29 @@ export function topicView(name, parameters, wake) {
 
   return {
     element: el("article", { class: "one-topic" },
-      el("header", {}, heading(path(name), only ? el("span", { class: "quiet" }, ` ${changes ? "version" : "entry"} ${count(only)}`) : null)),
+      el("header", {}, heading(path(name), only ? el("span", { class: "quiet" }, ` ${changes ? "version" : "entry"} ${count(only)}`) : null),
+        el("div", { class: "row offers" }, el("button", { type: "button", class: "plain", id: "prove", click: askProof }, "Check the proof"), download.button)),
+      el("div", { class: "verdicts" }, said, download.said),
       facts,
-      el("header", {}, el("nav", { class: "tabs", "aria-label": "Lists of this topic" }, tabs), pages.element),
-      writer ? el("p", { class: "note" }, "Only the entries of ", keyName(writer), " · ", link(toTopic(name), "show all")) : null,
-      only ? body : table("entries", changes ? ["Version", "Time", "Signed by", "Policy"] : ["Number", "Time", "Writer", "Value"], body), none,
-      el("footer", {}, said, el("button", { type: "button", class: "plain", id: "prove", click: askProof }, "Check the proof"))),
+      el("header", {}, el("nav", { class: "tabs", "aria-label": "Lists of this topic" }, tabs), only ? null : dateForm(selection), pages.element),
+      writer ? el("p", { class: "note" }, "Only the entries of ", keyName(writer), " · ", link(toTopic(name, { since, until }), "show all")) : null,
+      only ? body : table("entries", changes ? ["Version", "Time", "Signed by", "Policy"] : ["Number", "Time", "Writer", "Value"], body), none),
     refresh,
     rekey: () => proofs > 0 && askProof(),
   };
+}
+
+/** dateForm leads to the same list between other dates. @param {Selection} selection */
+function dateForm({ name, writer, changes, since, until }) {
+  const [first, after] = Object.entries({ since, until }).map(([id, value]) =>
+    /** @type {HTMLInputElement} */ (el("input", { id, type: "date", value, min: "1970-01-01", max: "9999-12-31" })));
+  const validate = () => after.setCustomValidity(after.value && after.value <= first.value ? "The range ends before this day, so it must be later than the first." : "");
+  const submit = (/** @type {Event} */ event) => {
+    event.preventDefault();
+    location.hash = toTopic(name, { writer, changes, since: first.value, until: after.value });
+  };
+  return el("form", { class: "row dates", "aria-label": "Dates, in UTC", input: validate, submit },
+    el("label", {}, "From ", first), el("label", {}, "before ", after), el("span", { class: "quiet" }, "UTC"), el("button", { class: "plain" }, "Filter"));
 }
 
 /** path links each prefix of a name to its topics. @param {string} name */
@@ -127,11 +154,11 @@ const path = (name) => name.split("/").map((part, i, parts) =>
   (i === parts.length - 1 ? part : link(toTopics({ prefix: parts.slice(0, i + 1).join("/") + "/" }), part + "/")));
 
 /** @param {Selection} selection @param {Entry} entry @param {number} number */
-function row({ name, changes }, entry, number) {
+function row({ name, changes, since, until }, entry, number) {
   return el("tr", {},
     el("th", { scope: "row" }, link(toTopic(name, { [changes ? "version" : "entry"]: number }), count(number))),
     el("td", {}, time(entry.time)),
-    el("td", { class: "writer" }, writerLink(name, entry.writer)),
+    el("td", { class: "writer" }, writerLink(name, entry.writer, { since, until })),
     el("td", { class: "wide" }, changes ? policyOf(name, entry) : valueOf(entry, brief)));
 }
 
@@ -143,7 +170,7 @@ function details({ name, changes }, entry) {
       fact(changes ? "Signed by" : "Writer", writerLink(name, entry.writer)),
       fact("Public key", el("code", {}, entry.writer)),
       fact("Time", time(entry.time)),
-      fact("In the log", link(toValue(entry), place(entry)), entry.pruned ? null : `, ${bytes(entry.value.length)} after the header`),
+      fact("In the log", link(toValue(entry), place(entry)), entry.value && `, ${bytes(entry.value.length)} after the header`),
       fact("Digest", el("code", {}, entry.digest)),
       entry.pruned ? null : [fact("Header", verbatim(entry.header?.trimEnd() ?? "")), fact("Signature", verbatim(entry.signature?.trimEnd() ?? ""))]));
 }
@@ -151,7 +178,7 @@ function details({ name, changes }, entry) {
 const prunedMark = () => el("span", { class: "mark shut" }, "pruned");
 
 /** @param {Entry} entry @param {number} most characters */
-const valueOf = (entry, most) => (entry.pruned ? [prunedMark(), " ", el("i", { class: "quiet" }, "its value and signature are no longer here")] : content(entry.value, most));
+const valueOf = (entry, most) => (entry.value ? content(entry.value, most) : [prunedMark(), " ", el("i", { class: "quiet" }, "its value and signature are no longer here")]);
 
 /** @param {string} name @param {Entry} entry */
 function policyOf(name, { policy, number, change, pruned }) {
@@ -167,14 +194,18 @@ function signedWords({ list, policy }) {
     "Only the proof shows that the node hides nothing, that the order and the times are right, and that the writers were allowed.");
 }
 
-/** @param {State} state @param {boolean} changes @param {string} pasted the user's key of the cluster */
-function provedWords({ list }, changes, pasted) {
+/** @param {State} state @param {Selection} selection @param {string} pasted the user's key of the cluster */
+function provedWords({ list, begin, end }, { changes, since, until }, pasted) {
+  const shown = list.entries.length, all = end - begin, missing = changes ? 0 : list.entries.filter((entry) => entry.pruned).length;
   return [
     pasted ? el("p", {}, el("b", { class: "good" }, "✓ the proof is valid under your key"))
-      : el("p", {}, el("b", { class: "warn" }, "the proof is valid, but only under the key that this node reports."), " To confirm that it is the cluster’s key, paste a trusted key below."),
-    el("p", {}, `Up to block ${count(list.height)} this list has ${changes ? plural(list.count, "change") : plural(list.count, "entry", "entries")}`,
-      list.entries.length > 0 ? `, and ${list.entries.length === list.count ? "these are all of them" : `this page shows ${count(list.entries.length)} of them without a gap`}.` : "."),
-    el("p", { class: "quiet" }, "This browser verified the proof with a script from this node. If you do not trust the node for that, ",
-      el("code", {}, "abad proof --topic"), " writes the proof and ", el("code", {}, "abad verify"), " checks it."),
+      : el("p", {}, el("b", { class: "warn" }, "the proof is valid, but only under the key that this node reports."), " To confirm that it is the cluster’s key, paste a trusted key at the bottom of this page."),
+    el("p", {}, `Up to block ${count(list.height)}${list.era ? ` (era ${list.era})` : ""} this list has ${changes ? plural(all, "change") : plural(all, "entry", "entries")}`,
+      since || until ? " between these dates" : null,
+      shown > 0 ? `, and ${shown === all ? "these are all of them" : `this page shows ${count(shown)} of them without a gap`}. ` : ". ",
+      missing > 0 ? el("b", { class: "warn" }, `${plural(missing, "value is", "values are")} missing from this page’s proof.`)
+        : shown > 0 && !changes ? "No value is missing from this page’s proof." : null),
+    el("p", { class: "quiet" }, "This browser verified the proof with a script from this node. If you do not trust the node for that, download the proof and run ",
+      el("code", {}, "abad verify"), "."),
   ];
 }

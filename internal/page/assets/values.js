@@ -6,6 +6,7 @@ import { brief, describe } from "./content.js";
 import { el, keyed, text } from "./dom.js";
 import { count, plural } from "./format.js";
 import { parsePosition, place, toLog, toValue } from "./links.js";
+import { learnOutcomes } from "./outcomes.js";
 import { heading, link, pager, pageSize, table, time, whenChanged } from "./view.js";
 
 /**
@@ -141,7 +142,7 @@ export function logView(parameters) {
   const pages = pager("Newest", "← Newer", "Older →", "Oldest");
   /** @type {Page | undefined} */
   let page;
-  let pending = 0; // counts the loads that have found a value still sealed, so that another follows
+  let pending = 0; // counts the loads that have found a value still sealed or an outcome unknown, so that another follows
   let full = false; // new blocks do not change the page
 
   const refresh = whenChanged((status) => [status.height, pending], aheadOfPruning(async (status) => {
@@ -150,10 +151,10 @@ export function logView(parameters) {
     const { start, end, values } = page, shut = values.some((v) => v.sealed === "pending");
     const blocks = await Promise.all([...new Set(values.map((v) => v.block))].map((height) => header(height, status)));
     const times = new Map(blocks.map((block) => [block.height, block.time]));
-    if (shut) pending++;
+    if (!await learnOutcomes(values, status) || shut) pending++;
     full = !shut && values.length === pageSize && isBefore(end, last);
 
-    keyed(body, [...values].reverse(), (/** @type {Value} */ v) => `${place(v)} ${v.id} ${v.sealed}`, (/** @type {Value} */ v) =>
+    keyed(body, [...values].reverse(), (/** @type {Value} */ v) => `${place(v)} ${v.id} ${v.sealed} ${v.outcome}`, (/** @type {Value} */ v) =>
       el("tr", {}, el("th", { scope: "row" }, link(toValue(v), place(v))), el("td", {}, time(times.get(v.block) ?? 0)), el("td", { class: "wide" }, describe(v, brief))));
     const gapAbove = gapAt(end.block, status), gapBelow = gapAt(blockBefore(start), status);
     const newer = isBefore(end, last), older = blockBefore(start) >= 1 && gapBelow?.first !== 1;

@@ -6,7 +6,7 @@ import { clock, visible } from "./format.js";
 
 /**
  * @typedef {{first: number, last: number}} Range blocks from first to last
- * @typedef {{node: number, height: number, first: number, gaps?: Range[], started: string, ended: string[], names?: string[], topics?: {entries: number}}} Status a part of api.Status
+ * @typedef {{node: number, height: number, first: number, gaps?: Range[], started: string, ended: string[], names?: string[], topics?: {entries: number, trouble?: string}}} Status a part of api.Status
  * @typedef {object} View
  * @property {HTMLElement} element
  * @property {(status: Status) => Promise<void>} [refresh] fills the element, and is called again with each later status

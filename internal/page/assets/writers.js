@@ -16,9 +16,9 @@ export const keyName = (key) => el("code", { class: "key", title: key }, fingerp
 
 /**
  * writerLink leads to the entries that a key has written to a topic.
- * @param {string} name @param {string} writer
+ * @param {string} name @param {string} writer @param {{since?: string, until?: string}} dates
  */
-export const writerLink = (name, writer) => link(toTopic(name, { writer }), keyName(writer));
+export const writerLink = (name, writer, dates = {}) => link(toTopic(name, { writer, ...dates }), keyName(writer));
 
 /**
  * writerList shows who may write besides the owner.
