@@ -214,7 +214,10 @@ func streamFrom(r *http.Request) (from api.Position, with extras, err error) {
 	if err != nil {
 		return from, with, err
 	}
-	last := r.Header.Get("Last-Event-ID")
+	last, err := oneHeader(r, "Last-Event-ID")
+	if err != nil {
+		return from, with, err
+	}
 	if last == "" {
 		from, err = parseFrom(q)
 		return from, with, err

@@ -46,11 +46,23 @@ func parseTruth(q url.Values, name string) (bool, error) {
 
 // headerTruth parses a boolean header. The default is false.
 func headerTruth(r *http.Request, name string) (bool, error) {
-	given := r.Header.Get(name)
+	given, err := oneHeader(r, name)
 	if given == "" {
-		return false, nil
+		return false, err
 	}
 	return truth("the header "+name+": ", given)
+}
+
+// oneHeader returns the value of a header, or "". It refuses different ones, of which only one could count.
+func oneHeader(r *http.Request, name string) (string, error) {
+	given := r.Header.Values(name)
+	if len(given) == 0 {
+		return "", nil
+	}
+	if slices.ContainsFunc(given, func(other string) bool { return other != given[0] }) {
+		return "", problemf(http.StatusBadRequest, "the header %s is given %d times", name, len(given))
+	}
+	return given[0], nil
 }
 
 // truth takes either case, because Python and PowerShell write True.

@@ -6,11 +6,14 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"math"
 	"net/http"
 	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
+	"unicode"
 
 	"abad/api"
 	"abad/internal/codec"
@@ -57,8 +60,8 @@ func parseTopicQuery(r *http.Request, more ...string) (q api.TopicQuery, given u
 	if given, err = query(r, append([]string{"writer", "changes", "offset", "from", "since", "last"}, more...)...); err != nil {
 		return q, nil, err
 	}
-	var errs [7]error
-	q.Changes, errs[0] = parseTruth(given, "changes")
+	var errs [8]error
+	q.Changes, errs[0] = parseSwitch(given, "changes")
 	q.Offset, errs[1] = parseNumber(given, "offset")
 	q.From, errs[2] = parseNumber(given, "from")
 	q.Last, errs[3] = parseNumber(given, "last")
@@ -69,11 +72,14 @@ func parseTopicQuery(r *http.Request, more ...string) (q api.TopicQuery, given u
 		}
 	}
 	if given.Has("writer") {
-		kind, key, _ := strings.Cut(given.Get("writer"), " ")
 		q.Writer = new(topic.Key)
-		if *q.Writer, err = topic.ParseKey(kind + " " + strings.ReplaceAll(key[:min(len(key), keyDigits)], " ", "+")); err != nil {
+		if *q.Writer, err = parseWriter(given.Get("writer")); err != nil {
 			errs[6] = problemf(http.StatusBadRequest, "writer: %s", err)
 		}
+	}
+	// Zero counts too, although a query cannot tell it from a parameter that is absent.
+	if starts := slices.DeleteFunc([]string{"offset", "from", "since", "last"}, func(name string) bool { return !given.Has(name) }); len(starts) > 1 {
+		errs[7] = problemf(http.StatusBadRequest, "%s each say where to begin, and cannot be combined", strings.Join(starts, " and "))
 	}
 	if err = cmp.Or(errs[:]...); err == nil {
 		if err = q.Check(); err != nil {
@@ -86,8 +92,43 @@ func parseTopicQuery(r *http.Request, more ...string) (q api.TopicQuery, given u
 // keyDigits is the length of an Ed25519 key in a .pub file.
 const keyDigits = 68
 
+// parseWriter reads one key, whose pluses may have arrived as spaces. A comment may follow it.
+func parseWriter(text string) (topic.Key, error) {
+	kind, rest, _ := strings.Cut(text, " ")
+	digits, comment := rest[:min(len(rest), keyDigits)], rest[min(len(rest), keyDigits):]
+	key, err := topic.ParseKey(kind + " " + strings.ReplaceAll(digits, " ", "+"))
+	const keyStart = "AAAA" // of every SSH key in base64
+	if err == nil && (strings.Contains(comment, keyStart) || comment != "" && !unicode.IsSpace(rune(comment[0]))) {
+		err = errors.New("it must be one key, and only a comment may follow that")
+	}
+	return key, err
+}
+
+// parseSwitch is [parseTruth] for a parameter that must have a value.
+func parseSwitch(q url.Values, name string) (bool, error) {
+	if !q.Has(name) {
+		return false, nil
+	}
+	return truth(name+"=", q.Get(name))
+}
+
+// fromTheEnd gives last=0 its meaning, which a query has no way to say: it begins after the items that its list has now.
+func (s *Server) fromTheEnd(r *http.Request, q api.TopicQuery, given url.Values) (api.TopicQuery, error) {
+	if !given.Has("last") || q.Last > 0 {
+		return q, nil
+	}
+	q.Offset = math.MaxUint64
+	page, err := s.source.Topics().Page(r.Context(), q, topics.Read{Turn: s.readersTurn})
+	q.Offset = page.Count
+	return q, err
+}
+
+// parseNumber returns 0 for a parameter that is absent.
 func parseNumber(q url.Values, name string) (uint64, error) {
-	n, err := strconv.ParseUint(cmp.Or(q.Get(name), "0"), 10, 64)
+	if !q.Has(name) {
+		return 0, nil
+	}
+	n, err := strconv.ParseUint(q.Get(name), 10, 64)
 	if err != nil {
 		return 0, problemf(http.StatusBadRequest, "%s=%s: is not a number", name, short(q.Get(name))).withHint("write it in plain digits")
 	}
@@ -97,9 +138,12 @@ func parseNumber(q url.Values, name string) (uint64, error) {
 func (s *Server) getTopic(w *reply, r *http.Request) error {
 	q, given, err := parseTopicQuery(r, "limit", "wait", "proof", "height")
 	wait, badWait := parseWait(given)
-	proved, badProof := parseTruth(given, "proof")
+	proved, badProof := parseSwitch(given, "proof")
 	least, badHeight := parseNumber(given, "height")
 	if err := cmp.Or(err, badWait, badProof, badHeight); err != nil {
+		return err
+	}
+	if q, err = s.fromTheEnd(r, q, given); err != nil {
 		return err
 	}
 	t := s.source.Topics()
@@ -141,15 +185,22 @@ func (s *Server) readersTurn(ctx context.Context) (end func(), err error) {
 
 // getTopicStream sends entries as server-sent events. The id of an event is its place in the list, from 1.
 func (s *Server) getTopicStream(w *reply, r *http.Request) error {
-	q, _, err := parseTopicQuery(r)
-	if err != nil {
+	q, given, err := parseTopicQuery(r)
+	last, repeated := oneHeader(r, "Last-Event-ID")
+	if err := cmp.Or(err, repeated); err != nil {
 		return err
 	}
-	if last := r.Header.Get("Last-Event-ID"); last != "" {
+	head := streamHead
+	if last != "" {
 		q = api.TopicQuery{Topic: q.Topic, Writer: q.Writer, Changes: q.Changes}
 		if q.Offset, err = strconv.ParseUint(last, 10, 64); err != nil {
 			return problemf(http.StatusBadRequest, "the header Last-Event-ID: %q is not a number", short(last))
 		}
+	} else if given.Has("last") && q.Last == 0 {
+		if q, err = s.fromTheEnd(r, q, given); err != nil {
+			return err
+		}
+		head += fmt.Sprintf("id: %d\n\n", q.Offset) // or a reader that reconnects before its first entry would skip some
 	}
 	reserved, err := s.admitReader(w, s.readers, manyReaders)
 	if err != nil {
@@ -159,7 +210,7 @@ func (s *Server) getTopicStream(w *reply, r *http.Request) error {
 	memory := s.answers.reserve(w)
 	defer memory.release()
 	ctx, t := r.Context(), s.source.Topics()
-	for events := []byte(streamHead); ; events = []byte(":\n\n") {
+	for events := []byte(head); ; events = []byte(":\n\n") {
 		page, err := t.Page(ctx, q, s.topicRead(memory))
 		if w.status != 0 && (ctx.Err() != nil || s.explain(err) != nil) {
 			return nil // the client continues after its last event

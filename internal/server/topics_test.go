@@ -17,6 +17,9 @@ import (
 	"abad/internal/node"
 	"abad/internal/server"
 	"abad/internal/server/apitest"
+	"abad/internal/testnet"
+	"abad/internal/tier"
+	"abad/internal/topics"
 	"abad/topic"
 )
 
@@ -159,7 +162,7 @@ func TestTopicQueries(t *testing.T) {
 	by := "writer=" + strings.ReplaceAll(owner.String(), " ", "%20") // with its pluses as they are
 	for query, want := range map[string]string{
 		"": "123456", "limit=2": "12", "from=3": "3456", "from=7": "", "offset=5&fresh=true": "6", "last=2": "56", "last=9": "123456", "changes=true": "11",
-		by: "135", by + "&from=2": "35", by + "+me@host&last=1": "5", "offset=6&wait=1ms": "",
+		by: "135", by + "&from=2": "35", by + "+me@host&last=1": "5", "offset=6&wait=1ms": "", "last=0": "", "last=0&proof=true&wait=1ms": "", "from=0": "123456",
 		"since=" + url.QueryEscape(time.UnixMilli(int64(all[3].Time)).Format(time.RFC3339Nano)): since,
 	} {
 		got := ""
@@ -172,6 +175,9 @@ func TestTopicQueries(t *testing.T) {
 	}
 	for query, text := range map[string]string{
 		"from=1&last=1": "cannot be combined", "changes=true&" + by: "cannot be combined", "since=today": "not a time", "writer=me": "not an SSH public key", "from=-1": "not a number",
+		"from=3&last=0": "cannot be combined", "offset=0&last=1": "cannot be combined", "last=": "not a number", "height=": "not a number",
+		"proof": "neither true nor false", "changes=": "neither true nor false", "last=1&last=1": "given 2 times", "limit=0": "not a positive number",
+		by + "+" + url.QueryEscape(owner.String()): "one key", by + "," + url.QueryEscape(owner.String()): "one key", by + "x": "one key",
 	} {
 		s.want(s.call("GET", "/v1/topics/audit?"+query, ""), 400, text)
 	}
@@ -204,5 +210,64 @@ func TestTopicQueries(t *testing.T) {
 			t.Fatalf("%+v, want number %d", e, number)
 		}
 		post(1, topic.Entry{Topic: "audit", Value: []byte("later")})
+	}
+}
+
+func TestATopicStreamFromTheEnd(t *testing.T) {
+	n := single(t)
+	s := serve(t, func(conf *server.Config) { conf.Node = server.Of(n) })
+	post := func(value string) {
+		s.want(s.call("POST", "/v1/topics/jobs", armored(signEntry(t, n, topic.Entry{Topic: "jobs", Value: []byte(value)}))), 200, "")
+	}
+	post("old")
+	address, _ := apitest.Serve(t, server.Config{Node: server.Of(n)})
+	open := func(path string, lastIDs ...string) *http.Response {
+		r, _ := http.NewRequestWithContext(t.Context(), "GET", address+path, nil)
+		r.Header["Last-Event-Id"] = lastIDs
+		resp, err := http.DefaultClient.Do(r)
+		if err != nil {
+			t.Fatal(err)
+		}
+		t.Cleanup(func() { resp.Body.Close() })
+		return resp
+	}
+	lines := bufio.NewScanner(open("/v1/topic-stream/jobs?last=0").Body)
+	post("new")
+	var ids []string
+	for lines.Scan() && !strings.HasPrefix(lines.Text(), "data: ") {
+		if id, is := strings.CutPrefix(lines.Text(), "id: "); is {
+			ids = append(ids, id)
+		}
+	}
+	if e := decode[api.TopicEntry](t, []byte(strings.TrimPrefix(lines.Text(), "data: "))); string(e.Value) != "new" || fmt.Sprint(ids) != "[1 2]" {
+		t.Errorf("the first entry is %q, after the ids %v", e.Value, ids)
+	}
+	for _, path := range []string{"/v1/topic-stream/jobs", "/v1/log/stream"} {
+		if status := open(path, "1", "2").StatusCode; status != 400 {
+			t.Errorf("%s with two ids: %d", path, status)
+		}
+	}
+}
+
+// The value is too large for an answer to hold it while it is in the log.
+func TestALargeCurrentValueIsServed(t *testing.T) {
+	tier.Slow(t)
+	c := apitest.StartClusterWith(t, 1, func(conf *node.Config) { conf.Retain.Blocks = 1 }, nil)
+	n := c.Nodes[0]
+	s := serve(t, func(conf *server.Config) { conf.Node = server.Of(n) })
+	e := signEntry(t, n, topic.Entry{Topic: "a", Value: make([]byte, topic.MaxCurrent)})
+	s.want(s.call("POST", "/v1/topics/a", armored(e)), 200, "")
+	testnet.Eventually(t, "pruning", func() bool { s.call("POST", "/v1/values", "filler"); return n.First() > 1 })
+	w := s.call("GET", "/v1/topics/a", "")
+	s.want(w, 200, "")
+	if got := decode[api.TopicPage](t, w.Body.Bytes()).Entries[0]; got.Pruned || len(got.Value) != topic.MaxCurrent {
+		t.Errorf("pruned: %v, with %d bytes", got.Pruned, len(got.Value))
+	}
+	most := "/v1/topic-values?places=0" + strings.Repeat(",1", topics.MaxWanted-1)
+	if w := s.call("GET", most, ""); w.Code != 200 || w.Body.Len() < topic.MaxCurrent {
+		t.Errorf("status %d, with %d bytes", w.Code, w.Body.Len())
+	}
+	for _, path := range []string{most + ",1", "/v1/topic-values", "/v1/topic-values?places=0,x"} {
+		s.want(s.call("GET", path, ""), 400, "numbers with commas")
 	}
 }
