@@ -96,14 +96,23 @@ func TestALateFollowerGetsTheTopics(t *testing.T) {
 	write(t, c.URLs[0], "other", 8)
 	testnet.Eventually(t, "pruning", func() bool { return c.Nodes[0].First() > first })
 	lying := liar(t, c.URLs[0], func(w http.ResponseWriter, r *http.Request, honest []byte) {
-		if r.URL.Path == "/v1/topic-records" {
+		if r.URL.Path == "/v1/topic-records" || r.URL.Path == "/v1/topic-values" {
 			honest[len(honest)-1] ^= 1
 		}
 		w.Write(honest)
 	})
 	f, at, _ := run(t, config(t, c, lying, c.URLs[0]))
-	testnet.Eventually(t, "the topics", func() bool { s, _ := f.topics.Status(); return s.Entries == 4211 })
-	if whole, pruned := proves(t, f, at, write(t, c.URLs[0], "audit", 1), "audit"); whole != 1 || pruned != 3 {
+	hasCurrentValue := func(f *Follower, at *client.Client) {
+		t.Helper()
+		testnet.Eventually(t, "the topics", func() bool { s, checks := f.topics.Status(); return s.Entries == 4211 && len(checks) == 0 })
+		if whole, pruned := proves(t, f, at, first, "audit"); whole != 1 || pruned != 2 {
+			t.Errorf("%d entries, and %d pruned ones", whole, pruned)
+		}
+	}
+	hasCurrentValue(f, at)
+	second, atSecond, _ := run(t, config(t, c, at.URL()))
+	hasCurrentValue(second, atSecond)
+	if whole, pruned := proves(t, f, at, write(t, c.URLs[0], "audit", 1), "audit"); whole != 2 || pruned != 2 {
 		t.Errorf("%d entries, and %d pruned ones", whole, pruned)
 	}
 }

@@ -323,6 +323,16 @@ func TestTopicsOfAnOldCluster(t *testing.T) {
 			c.start(3)
 			c.transferred(3)
 		},
+		"a backup whose peers keep no values": func(c *cluster) {
+			backup := c.backup(3)
+			c.killAll()
+			for i := range 3 {
+				c.confs[i].PruneCurrentValues = true
+			}
+			c.lose(3, backup)
+			c.startAll()
+			c.transferred(3)
+		},
 		"a forced restart from a backup": func(c *cluster) {
 			backups := [][]byte{c.backup(0), c.backup(1), c.backup(2), c.backup(3)}
 			c.appendEntry(0, c.entry(2, "audit", "dropped"))
@@ -340,6 +350,9 @@ func TestTopicsOfAnOldCluster(t *testing.T) {
 				c, h := agedTopics(t, 4)
 				harm(c)
 				eventually(t, "node 3 is ready", func() bool { return c.status(3).Ready })
+				if got := c.provedTopic(3, "audit"); len(got) != 2 || string(got[1].Value) != "if" {
+					t.Errorf("the current value is gone: %+v", got)
+				}
 				c.keepsTopics(h, 3, 2)
 				eventually(t, "nothing is left aside", func() bool {
 					c.makeBlocks(1, 3)
@@ -349,6 +362,51 @@ func TestTopicsOfAnOldCluster(t *testing.T) {
 			})
 		})
 	}
+}
+
+// All nodes prune the blocks of a registry. Then each is replaced as soon as the one before it is ready: two lose their stores, and
+// two join with empty ones under a new key.
+func TestARegistryKeepsItsValues(t *testing.T) {
+	tier.Slow(t)
+	const names = 10_000
+	inBubble(t, func(t *testing.T) {
+		c, _ := agedTopics(t, 4)
+		entries := make([]*topic.Signed, names)
+		for i := range entries {
+			entries[i] = c.entry(1, fmt.Sprint("registry/", i), fmt.Sprint("value ", i))
+		}
+		for some := range slices.Chunk(entries, api.MaxEntries) {
+			if _, err := c.nodes[0].AppendEntries(within(t), some); err != nil {
+				t.Fatal(err)
+			}
+		}
+		last := c.nodes[0].Height()
+		c.makeBlocks(2*retained, 0)
+		for _, n := range c.nodes {
+			eventually(t, "pruning", func() bool { return n.First() > last })
+		}
+		for node := range c.nodes {
+			if node == 2 {
+				c.killAll()
+				c.renew()
+				c.lose(node, nil)
+				c.startAll()
+			} else {
+				c.kill(node)
+				c.lose(node, nil)
+				c.start(node)
+			}
+			c.transferred(node)
+			eventually(t, "a ready node", func() bool { return c.status(node).Ready })
+		}
+		// The last one has them from nodes that have all been replaced too.
+		for _, e := range entries {
+			page, err := c.nodes[3].Topics().Page(t.Context(), api.TopicQuery{Topic: e.Topic}, topics.Read{})
+			if err != nil || page.Count != 1 || !bytes.Equal(page.Entries[0].Value, e.Value) || c.nodes[3].First() <= page.Entries[0].Block {
+				t.Fatalf("%+v: %v", page, err)
+			}
+		}
+	})
 }
 
 // All nodes have set their index aside at once, and one of them is gone for good.

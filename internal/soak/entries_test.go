@@ -23,6 +23,7 @@ const (
 	earlyEntries    = "entries in the log before the upgrade"
 	damagedTopics   = "damaged indexes of topics"
 	loneTopics      = "proved topics at a copy that is alone"
+	keptValues      = "copies with current values of pruned blocks"
 )
 
 // entry is a signed entry that clients send. Its nonce is a label that no other one has.

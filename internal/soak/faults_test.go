@@ -306,9 +306,11 @@ func (f *trouble) rot() {
 				f.note("change byte %d of %s at %s", at, filepath.Base(path), p.name)
 			}
 		}
-		if what := damageTopics(f.t, f.r, p.daemon, oneOf(f.r, slices.Sorted(maps.Keys(damagesOfTopics))...)); what != "" {
-			f.note("damage the topics of %s: %s", p.name, what)
-			f.total[damagedTopics]++
+		for _, dir := range []string{topicsDir, valuesDir} {
+			if what := damageTopics(f.t, f.r, p.daemon, dir, oneOf(f.r, slices.Sorted(maps.Keys(damagesOfTopics))...)); what != "" {
+				f.note("damage the topics of %s: %s", p.name, what)
+				f.total[damagedTopics]++
+			}
 		}
 	}
 	f.pause(short, 2*time.Second)

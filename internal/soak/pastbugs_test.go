@@ -31,6 +31,7 @@ var pastBugs = map[string][]mutants.Patch{
 	"beacons-on-demand": {{File: "internal/follow/beacons.go", Old: "first := int(f.beaconPeer.Load())", New: "if !g.Urgent { return }\nfirst := int(f.beaconPeer.Load())"}},
 
 	"topics-index":     {{File: "internal/topics/garbage.go", Old: "revived >= s.Freed", New: "revived == s.Freed"}},
+	"pruned-current":   {before("internal/topics/service.go", "s := &Service{conf: conf,", "conf.PruneCurrent = true")},
 	"late-refusal":     {{File: "internal/server/answer.go", Old: "if !p.refuses() {", New: "if true {"}},
 	"pruned-too-early": {{File: "internal/node/pruning.go", Old: "min(n.replicated.height(), ", New: "min("}},
 	"different-headers": {before("internal/node/transfer/transfer.go", `t.conf.Log.Info("state transfer is complete"`, `top := t.store.Height()

@@ -70,7 +70,7 @@ func usualPlans(t *testing.T) (plans []plan) {
 func usualEvents() []string {
 	want := []string{
 		dead, mute, lying, refusedTurns, liarsUpgrade, acceptedValues, leftBehind, gaps, filledGaps, editedOutcomes, loneProofs, loneBeacons,
-		repeatedEntries, forgedEntries, earlyEntries, damagedTopics, loneTopics, revokedTokens, "answered: " + manyNamesKind, "trials with 7 nodes",
+		repeatedEntries, forgedEntries, earlyEntries, damagedTopics, loneTopics, keptValues, revokedTokens, "answered: " + manyNamesKind, "trials with 7 nodes",
 	}
 	for _, o := range []api.Outcome{api.EntryAppended, api.EntryChanged, api.EntryNotAllowed, api.EntryConditionFailed} {
 		want = append(want, entriesWith(o))

@@ -19,8 +19,8 @@ import (
 	"abad/topic"
 )
 
-// topicsDir is the index of topics, within a store's directory.
-const topicsDir = "topics"
+// topicsDir is the index of topics, and valuesDir has their current values. Both are within a store's directory.
+const topicsDir, valuesDir = "topics", "topic-values"
 
 // damagesOfTopics each get the index, one of its files, and a byte of that.
 var damagesOfTopics = map[string]func(dir, path string, at int64) error{
@@ -31,19 +31,19 @@ var damagesOfTopics = map[string]func(dir, path string, at int64) error{
 }
 
 // damageTopics returns what it has done, or "" if there was nothing to damage.
-func damageTopics(t *testing.T, r *rand.Rand, d *daemon, damage string) (what string) {
+func damageTopics(t *testing.T, r *rand.Rand, d *daemon, dir, damage string) (what string) {
 	data := filepath.Join(d.home, home.DataDir)
-	files := filesByKind(t, data)[topicsDir]
+	files := filesByKind(t, data)[dir]
 	maps.DeleteFunc(files, func(path string, _ int) bool { return filepath.Base(path) == "LOG" }) // nobody reads it
 	if len(files) == 0 {
 		return ""
 	}
 	path := oneOf(r, slices.Sorted(maps.Keys(files))...)
 	at := someByte(r, path, files[path])
-	if damagesOfTopics[damage](filepath.Join(data, topicsDir), path, int64(at)) != nil { // the file is gone
+	if damagesOfTopics[damage](filepath.Join(data, dir), path, int64(at)) != nil { // the file is gone
 		return ""
 	}
-	return fmt.Sprintf("%s (%s, byte %d)", damage, filepath.Base(path), at)
+	return fmt.Sprintf("%s (%s, byte %d)", damage, filepath.Join(dir, filepath.Base(path)), at)
 }
 
 // scribe is the client of topics in tests that are no trials. It waits for every receipt.
@@ -147,7 +147,7 @@ func TestADamagedIndexOfTopics(t *testing.T) {
 	for _, damage := range slices.Sorted(maps.Keys(damagesOfTopics)) {
 		for i, d := range victims.nodes {
 			victims.stop(i)
-			what := damageTopics(t, r, d, damage)
+			what := damageTopics(t, r, d, topicsDir, damage)
 			if t.Log(what); what == "" {
 				t.Fatalf("%s has no index", d.home)
 			}

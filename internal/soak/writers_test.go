@@ -364,8 +364,43 @@ func (t *trial) finishTopics(r *rand.Rand) map[*process]map[string][]api.TopicEn
 			})
 		}
 		t.try("the list of topics at "+p.name, func(context.Context) error { return w.listTopics(p.target) })
+		t.checkCurrentValues(p, r)
 	}
 	return held
+}
+
+// sampledValues is how many claimed topics each copy is asked for.
+const sampledValues = 100
+
+// checkCurrentValues wants a copy to have the last value of each topic, whatever it has pruned, skipped or lost.
+func (t *trial) checkCurrentValues(p *process, r *rand.Rand) {
+	w, names, sizes := t.workload, slices.Clone(busyTopics), map[bft.Hash]int{}
+	t.h.locked(func() {
+		for _, number := range r.Perm(w.claims)[:min(w.claims, sampledValues)] {
+			names = append(names, claimed(1+number))
+		}
+		for _, e := range w.sent {
+			sizes[e.Digest()] = len(e.Value)
+		}
+	})
+	at, counted := newTarget(t.t, nil, p.plain.URL(), p.plain.URL()), false // a proof for each would cost too much
+	for _, name := range names {
+		t.try(fmt.Sprint("the current value of ", name, " at ", p.name), func(ctx context.Context) error {
+			page, err := at.plain.TopicPage(ctx, api.TopicQuery{Topic: name, Last: 1}) // it checks the digest and the signature
+			if err != nil || len(page.Entries) == 0 {
+				return err
+			}
+			e := page.Entries[0]
+			if e.Pruned && sizes[e.Digest] <= topic.MaxCurrent {
+				return fmt.Errorf("it lacks that of entry %d, in block %d", e.Number, e.Block)
+			}
+			if !counted && inGap(ctx, p, e.Block) {
+				counted = true
+				t.total[keptValues]++
+			}
+			return nil
+		})
+	}
 }
 
 // proveTopicsAlone wants a copy to prove again what it has proved before. A Byzantine node may have added entries since.
