@@ -142,6 +142,10 @@ func TestPrunedEntries(t *testing.T) {
 	}
 	fail(t, "verify --proof proof --key "+key, "abad: error: 1 value is missing from this proof")
 	fail(t, "get --topic t", "^abad: error: the value of entry 1 .* was pruned")
+	fail(t, "get --topic t --json", "^abad: error: the value of entry 1 .* was pruned")
+	if said := succeed(t, "log --topic t --json"); !strings.Contains(said, `"pruned":true`) || strings.Contains(said, `"value"`) {
+		t.Errorf("abad log --json: %s", said)
+	}
 	fail(t, "verify --proof proof pruned --key "+key, "cannot show that it is yours")
 }
 

@@ -30,11 +30,12 @@ func TestRoundTrips(t *testing.T) {
 	}{
 		{"submit x", false, "connect status values"},
 		{"submit --id known x", false, "connect status values"},
+		{"log --fresh --last 1", false, "connect status log?fresh"},
+		{"log --last 1", false, "connect status log"},
 		{"submit --topic t --sign KEY x", false, "connect status topics"},
 		{"get --topic t", false, "connect status topics/*"},
 		{"get --fresh --topic t", false, "connect status topics/*?fresh"},
-		{"log --fresh --last 1", false, "connect status log?fresh"},
-		{"log --last 1", false, "connect status log"},
+		{"log --last 1", false, "connect status log topic-receipts"}, // it is an entry, which may have been refused
 		{"submit x", true, "connect status values"},
 		{"submit --token any x", true, "connect status values values"}, // the first finds out the token's role
 		{"submit --topic t --sign KEY x", true, "connect status topics"},
