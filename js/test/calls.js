@@ -87,6 +87,7 @@ test("no call drops an argument", async () => {
   }
   for (const seed of ["x".repeat(32), Array(32), Array(32).fill(256), new Uint32Array(32), 32]) await invalid(() => new Signer(seed), /32 secret bytes/);
   await invalid(() => client.submit("x", { id: null }));
+  await invalid(() => client.get({ ...position, fresh: true }), /no options/);
   await invalid(() => client.topics({ prefix: "a" }));
   assert.equal(await topic.policy({ fresh: true }), null);
 });
@@ -177,7 +178,9 @@ test("no error repeats a private key", async () => {
 test("signers", async () => {
   const topic = topicOf("signers"), { subtle } = crypto, pair = await subtle.generateKey("Ed25519", false, ["sign", "verify"]);
   await topic.append("pair", pair);
-  await topic.append("sign", { publicKey: pair.publicKey, sign: (data) => subtle.sign("Ed25519", pair.privateKey, data) });
+  for (const publicKey of [pair.publicKey, await subtle.exportKey("raw", pair.publicKey), await subtle.exportKey("spki", pair.publicKey)]) {
+    await topic.append("sign", { publicKey, sign: (data) => subtle.sign("Ed25519", pair.privateKey, data) });
+  }
   for (const sign of [() => {}, () => "signed", () => new Uint8Array(63), (data) => b.sign(data)]) await invalid(() => topic.append("x", { publicKey: a.publicKey, sign }), /signer's sign/);
 
   const stop = new AbortController(), hangs = { publicKey: a.publicKey, sign: () => new Promise(() => stop.abort("enough")) };

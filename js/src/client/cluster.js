@@ -69,7 +69,7 @@ export function parseCluster(file) {
  */
 export function clusterKey(given) {
   const text = textOf(given, "key");
-  return /^\s*cluster\s*=/m.test(text) ? parseCluster(text).key : text;
+  return /^[ \t]*cluster[ \t]*=/m.test(text) ? parseCluster(text).key : text;
 }
 
 /** @param {unknown} given */

@@ -47,7 +47,7 @@ function seedOfPKCS8(data) {
 /** @param {string} text that has no private key in PEM */
 function formOf(text) {
   if (text.includes("PuTTY-User-Key-File")) return "this is a key of PuTTY: puttygen exports it for OpenSSH";
-  if (/(ssh|ecdsa)-\S+ AAAA|BEGIN (SSH2 )?PUBLIC KEY/.test(text)) return "this is a public key: pass the private one, which is the file without .pub";
+  if (/(ssh|ecdsa)-\S{1,40} AAAA|BEGIN (SSH2 )?PUBLIC KEY/.test(text)) return "this is a public key: pass the private one, which is the file without .pub";
   if (text.includes("PRIVATE KEY-----")) return "this private key lacks its first or last line";
   if (hasPrivateKey(text)) return "this is a private key in bare base64: pass its file, with the lines BEGIN and END";
   if (/^\s*\{/.test(text)) return "this is JSON, such as a JWK: export the key as PKCS #8";
@@ -64,8 +64,8 @@ export function parseKeyFile(file) {
   if (bytes && bytes[0] === 0x30 && bytes.includes(0)) return seedOfPKCS8(bytes); // DER, as WebCrypto exports it
   if (!bytes && typeof file !== "string") throw new TypeError("a private key is text or bytes: export a CryptoKey, KeyObject or JWK as PKCS #8");
   const text = textOf(file, "the key").replace(/\\[rn]/g, "\n"); // as in a variable of the environment
-  const [, kind, body] = /-----BEGIN ([A-Z ]{0,20})PRIVATE KEY-----([^]*?)-----END \1PRIVATE KEY-----/.exec(text.slice(Math.max(0, text.indexOf("-----BEGIN ")))) ?? [];
   if (text.split(/BEGIN [A-Z ]{0,20}PRIVATE KEY/, 3).length > 2) throw new TypeError("this file has several private keys: pass one");
+  const [, kind, body] = /-----BEGIN ([A-Z ]{0,20})PRIVATE KEY-----([^]*?)-----END \1PRIVATE KEY-----/.exec(text) ?? [];
   if (body === undefined) throw new TypeError(formOf(text));
   if (kind === "ENCRYPTED ") throw new TypeError("this key of PKCS #8 has a passphrase: openssl pkey removes it from a copy");
   const data = fromBase64(body.replace(/\s/g, "")) ?? none;

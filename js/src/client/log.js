@@ -44,6 +44,8 @@ export function positionOf(given) {
   const exact = typeof text === "string" || typeof text === "bigint" || Number.isInteger(text);
   const [, block, index = 0] = (exact && /^(\d{1,15})(?:\.(\d{1,15}))?$/.exec(String(text).trim())) || [];
   if (!block) throw new TypeError('a position is like "12.3", 12, {block: 12, index: 3} or {position: "12.3"}');
+  // It may be a receipt or an entry, so other members are allowed.
+  if (["fresh", "follow", "signal"].some((name) => name in named)) throw new TypeError("a position has no options: pass them beside it");
   return { block: Number(block), index: Number(index) };
 }
 

@@ -324,8 +324,9 @@ export class Nodes {
       }
       const second = call.signal?.aborted ? undefined : fallback?.();
       if (second !== undefined) return second;
-      // After a lost connection the address can have another node, or another log.
-      if ([...failures.values()].some((failure) => failure instanceof Failure && failure.status === 0 && !failure.unsent)) since = now();
+      // After a lost connection the address can have another node, or another log. Without any status, nothing can be asked.
+      const lost = [...failures.values()].some((failure) => failure instanceof Failure && failure.status === 0 && !failure.unsent);
+      if (lost || heard.length === 0) since = now();
       const next = Math.min(...this.all.map((node) => retryAt(failures.get(node))));
       if (next >= call.deadline || [...failures.values()].filter(isFinal).length >= this.most) break;
       await call.wait(Math.max(next, began + backoff(round)) - now());
@@ -411,7 +412,7 @@ export class Nodes {
     await Promise.all(this.all.map(async (node) => {
       for (let round = 0; shared.left > 0 && possible() && retryAt(failures.get(node)) < shared.deadline; round++) {
         if (round > 0) await shared.wait(Math.max(retryAt(failures.get(node)) - now(), backoff(round)));
-        if (round > 0) await this.survey(shared);
+        if (round > 0) await this.survey(shared, this.all.every((other) => other.failure) ? now() : undefined);
         if (shared.left === 0 || (answers.has(node) && answers.size < this.needed)) continue;
         const own = call.within(Infinity), attempt = this.#attempt(node, failures, () => ask(node, own), own);
         if (!(await shared.wait(Infinity, attempt)) && result !== undefined && !node.straggling) return this.#letFinish(node, own, attempt);

@@ -8,7 +8,7 @@ import { Refused } from "./errors.js";
 import { random } from "./ids.js";
 import { keyFile, parseKeyFile, seedSize } from "./keyfile.js";
 
-const signatureSize = 64;
+const keySize = 32, signatureSize = 64;
 
 /**
  * @typedef {Uint8Array | ArrayBuffer} Bytes
@@ -81,7 +81,9 @@ export async function openSigner(given) {
   if (!publicKey || (typeof signer.sign !== "function" && !isCryptoKey(privateKey, "private"))) {
     throw new TypeError("a signer is a Signer, a CryptoKeyPair, or an object with publicKey and sign: Signer.parse reads a key file");
   }
-  const key = writerKey(isCryptoKey(publicKey, "public") ? await crypto.subtle.exportKey("spki", publicKey) : publicKey);
+  // Raw bytes are safe here: if they are a private key by mistake, the signature does not match, and nothing is sent.
+  const bytes = asBytes(isCryptoKey(publicKey, "public") ? await crypto.subtle.exportKey("raw", publicKey) : publicKey);
+  const key = writerKey(bytes?.length === keySize ? keyText(bytes) : publicKey);
 
   /** @param {Uint8Array} data */
   const ask = async (data) => (typeof signer.sign === "function" ? signer.sign(data) : crypto.subtle.sign("Ed25519", privateKey, /** @type {BufferSource} */ (data)));
