@@ -4,6 +4,8 @@ import ctypes
 import os
 import pickle
 import signal
+import subprocess
+import sys
 import traceback
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack
@@ -12,6 +14,30 @@ from threading import Event, Thread, get_ident
 from test_client import ID, PAGE, STATUS, Case, answer, stream
 
 from abad import _bls
+
+# It needs an interpreter that has not verified anything yet.
+FORK_DURING_IMPORT = """
+import os, signal, sys, threading
+from abad import _bls
+
+importing, forking = threading.Event(), threading.Event()
+
+class Pause:
+    def find_spec(self, name, *_):
+        if name == "py_ecc.bls":
+            importing.set()
+            forking.wait()
+
+sys.meta_path.insert(0, Pause())
+os.register_at_fork(before=forking.set)
+threading.Thread(target=_bls.is_key, args=(bytes(96),)).start()
+importing.wait()
+signal.alarm(60)
+if not os.fork():
+    signal.alarm(60)
+    os._exit(_bls.is_key(bytes(96)))
+sys.exit(os.wait()[1] != 0)
+"""
 
 
 class Fork(Case):
@@ -82,6 +108,9 @@ class Fork(Case):
         thread.start()
         asked.wait()
         self.in_child(lambda: list(client.log()))
+
+    def test_a_fork_while_another_thread_imports_the_verifier(self) -> None:
+        subprocess.run([sys.executable, "-B", "-c", FORK_DURING_IMPORT], check=True)
 
     def test_parent_and_child_both_go_on_following(self) -> None:
         begun, sent, streams = Event(), Event(), []

@@ -1,5 +1,6 @@
 """The cluster's signatures: BLS12-381, with signatures in G1 and keys in G2."""
 
+import logging  # noqa: F401  # py_ecc's import needs its lock, which a fork must take after ours: later hooks run first
 import os
 import sys
 from functools import lru_cache
