@@ -23,6 +23,9 @@ func TestVersionInReadme(t *testing.T) {
 // The libraries are released with the daemon, and carry its version.
 func TestVersionOfLibraries(t *testing.T) {
 	for file, line := range map[string]string{
+		"js/package.json":             `  "version": "%s"`,
+		"js/package-lock.json":        `  "version": "%s"`,
+		"js/src/client/version.js":    `export const version = "%s"`,
 		"python/pyproject.toml":       `version = "%s"`,
 		"python/src/abad/__init__.py": `__version__ = "%s"`,
 	} {
