@@ -33,7 +33,7 @@ func downloaded(t *testing.T, p *browser.Tab, name string, c *apitest.Cluster, r
 		}
 	}
 	key := must(coin.ParsePublicKey(c.Nodes[0].PublicKey()))
-	proved, err := proof.CheckRange(key, r, pages, func(page api.TopicPage) error {
+	proved, err := proof.CheckRange(key, r, pages, func(page api.TopicPage, _ proof.ProvedTopic) error {
 		for _, e := range page.Entries {
 			if !page.Changes {
 				values = append(values, string(e.Value))
