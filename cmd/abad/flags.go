@@ -119,7 +119,7 @@ func givenTwice(command *cli.Command, earlier, later givenFlag) error {
 // Combinations that would change the result are refused by their commands.
 var ignoredFlags = []struct{ command, flags, with, without string }{
 	{command: "submit", flags: "key", without: "verify sealed"},
-	{command: "verify", flags: "key", with: "policy"},
+	{command: "verify", flags: "key cluster", with: "policy"},
 	{command: "status", flags: "api", with: "cluster"},
 	{command: "member", flags: "api cluster token ca", with: "home"},
 	{command: "member list", flags: "api cluster token ca", with: "home"},

@@ -58,6 +58,8 @@ func TestNoFlagIsDropped(t *testing.T) {
 	refused(t, "--if-count: the value is empty", "submit", "--topic", "a", "--if-count", "", "x")
 	refused(t, "--key: the value is empty", "get", "--key", " ", "x")
 	refused(t, "--id needs a value, but the flag --json follows it", "submit", "--id", "--json", "x")
+	refused(t, "--for: -1s is negative", "sim", "--for", "-1s")
+	refused(t, "--wait: -1s is negative", "status", "--wait", "-1s")
 	refused(t, "is not a whole number of 0 or more", "sim", "--seed", "-1")
 	if err := checkFlags(app, strings.Fields("abad submit --json --json=true --id=--json -- --id a --id b")); err != nil {
 		t.Error(err)
@@ -89,6 +91,11 @@ func TestIgnoredFlagsAreNamed(t *testing.T) {
 				t.Errorf("abad %s has no --%s", rule.command, name)
 			}
 		}
+	}
+	t.Chdir(t.TempDir())
+	succeed(t, "identity --home a --address 127.0.0.1:1")
+	if said := succeed(t, "identity --home a --api-port 2"); !strings.Contains(said, "--api-port is ignored") {
+		t.Error(said)
 	}
 	t.Setenv("ABAD_HOME", "node0")
 	t.Setenv("ABAD_KEY", "cluster.toml")

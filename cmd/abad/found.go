@@ -8,6 +8,7 @@ import (
 	"io/fs"
 	"net"
 	"os"
+	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
@@ -61,6 +62,9 @@ func makeCard(c *cli.Context) error {
 	port := c.Int("api-port")
 	if _, public, err := net.SplitHostPort(card.API); err == nil && !c.IsSet("api-port") {
 		port, _ = strconv.Atoi(public) // NewCard refuses a wrong one
+	}
+	if c.IsSet("api-port") && regular(filepath.Join(dir, home.CardFile)) {
+		fmt.Fprintf(c.App.ErrWriter, "abad: warning: --api-port is ignored for a home that exists: that is the setting api in its %s\n", home.ConfigFile)
 	}
 	card, err := home.NewCard(dir, card, port, rand.Reader)
 	if errors.Is(err, fs.ErrExist) {

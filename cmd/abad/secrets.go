@@ -52,19 +52,16 @@ func smallFile(name string) string {
 
 // refusePrivateKeys stops a command before it sends a key to a node or a name server, or names a file after it.
 func refusePrivateKeys(command *cli.Command, flags []givenFlag, words []string) error {
-	refuse := func(where string) error {
-		return hintf(usagef("%s is a private key itself", where), "abad takes a private key only from a file, as in --sign FILE or --sign <(printenv KEY)")
-	}
 	for _, f := range flags {
 		if text.IsPrivateKey(f.value) {
-			return refuse("the value of " + dashed(f.name))
+			return misplacedKey("the value of " + dashed(f.name))
 		}
 	}
 	for _, flag := range command.Flags {
 		overridden := slices.ContainsFunc(flags, func(f givenFlag) bool { return f.Flag == flag })
 		for _, name := range variablesOf(flag) {
 			if !overridden && name != signVariable && text.IsPrivateKey(os.Getenv(name)) { // loadSigner checks that if it is used
-				return refuse("the value of " + name)
+				return misplacedKey("the value of " + name)
 			}
 		}
 	}
@@ -72,8 +69,12 @@ func refusePrivateKeys(command *cli.Command, flags []givenFlag, words []string) 
 		if word == "--" {
 			break
 		} else if strings.HasPrefix(word, "----") && text.IsPrivateKey(word) { // it would be an unknown flag
-			return refuse("an argument")
+			return misplacedKey("an argument")
 		}
 	}
 	return nil
+}
+
+func misplacedKey(where string) error {
+	return hintf(usagef("%s is a private key itself", where), "abad takes a private key only from a file, as in --sign FILE or --sign <(printenv KEY)")
 }

@@ -100,6 +100,8 @@ func TestAPrivateKeyIsNoFlag(t *testing.T) {
 		}
 	})
 	refused(t, "an argument is a private key", "submit", privateKeyForms()["PEM"])
+	t.Setenv("ABAD_SIGN", key)
+	refused(t, "ABAD_SIGN is a private key", "submit", "--topic", "t", "x")
 	t.Setenv("ABAD_TOKEN", key)
 	refused(t, "ABAD_TOKEN is a private key", "log")
 }

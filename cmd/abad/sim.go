@@ -88,7 +88,9 @@ func simulate(c *cli.Context) error {
 		return usageError{err}
 	}
 	count, ctx := c.Uint64("seeds"), c.Context
-	if d := c.Duration("for"); d > 0 {
+	if d := c.Duration("for"); d < 0 {
+		return usagef("--for: %v is negative", d)
+	} else if d > 0 {
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithTimeout(ctx, d)
 		defer cancel()

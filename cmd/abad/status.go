@@ -55,6 +55,9 @@ func statusCommand() *cli.Command {
 }
 
 func showStatus(c *cli.Context) error {
+	if wait := c.Duration("wait"); wait < 0 {
+		return usagef("--wait: %v is negative", wait)
+	}
 	if c.IsSet("cluster") {
 		return showCluster(c)
 	}

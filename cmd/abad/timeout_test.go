@@ -47,7 +47,7 @@ func TestTimeoutHoldsForEveryCommand(t *testing.T) {
 		has := func(name string) bool {
 			return slices.ContainsFunc(command.Flags, func(f cli.Flag) bool { return f.Names()[0] == name })
 		}
-		if has("cluster") && !has("timeout") {
+		if has("cluster") && !has("timeout") && command.Name != "verify" { // which asks no node
 			t.Errorf("%s has no --timeout", command.Name)
 		}
 		if !has("api") || command.Name == "follow" {

@@ -51,6 +51,9 @@ func loadSigner(ctx context.Context, c *cli.Context) (crypto.Signer, topic.Key, 
 	if file == "" {
 		return nil, topic.Key{}, hintf(usagef("--sign is missing"), hint)
 	}
+	if text.IsPrivateKey(file) {
+		return nil, topic.Key{}, misplacedKey("the value of " + signVariable) // checkFlags has refused that of the flag
+	}
 	signer, err := sshkey.Loader{
 		Passphrase: func() ([]byte, error) { return askSecret(c, "passphrase of "+text.Printable(file)) },
 		Waiting:    sync.OnceFunc(func() { fmt.Fprintln(c.App.ErrWriter, "abad: still waiting for the SSH agent") }),

@@ -5,6 +5,7 @@ import (
 	"crypto"
 	"crypto/ed25519"
 	"crypto/x509"
+	"crypto/x509/pkix"
 	"encoding/asn1"
 	"encoding/base64"
 	"encoding/json"
@@ -174,11 +175,24 @@ func fromBinary(data []byte) (key found, is bool, err error) {
 		key.public, err = fromPublic(public)
 		return key, true, err
 	}
+	if encryptedDER(data) {
+		return key, true, errors.New("it is an encrypted key in DER (PKCS #8): openssl pkey -inform DER -in FILE prints it without the passphrase")
+	}
 	if _, err := x509.ParseCertificate(data); err == nil {
 		_, err = topic.ParseKey("BEGIN CERTIFICATE") // it names the form
 		return key, true, err
 	}
 	return key, false, nil
+}
+
+// encryptedDER reports whether data is an EncryptedPrivateKeyInfo (RFC 5958, section 3).
+func encryptedDER(data []byte) bool {
+	var info struct {
+		Algorithm pkix.AlgorithmIdentifier
+		Data      []byte
+	}
+	_, err := asn1.Unmarshal(data, &info)
+	return err == nil
 }
 
 func fromOpenSSH(data []byte) (key found, err error) {

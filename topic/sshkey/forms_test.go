@@ -3,6 +3,8 @@ package sshkey
 import (
 	"crypto/ed25519"
 	"crypto/x509"
+	"crypto/x509/pkix"
+	"encoding/asn1"
 	"encoding/base64"
 	"encoding/hex"
 	"encoding/pem"
@@ -109,6 +111,10 @@ func TestFormsThatAreNamed(t *testing.T) {
 		Keys                 uint32
 		Public, Private      []byte
 	}{"none", "none", "", 1, token, nil}))
+	encrypted := must(asn1.Marshal(struct {
+		Algorithm pkix.AlgorithmIdentifier
+		Data      []byte
+	}{pkix.AlgorithmIdentifier{Algorithm: asn1.ObjectIdentifier{1, 2, 840, 113549, 1, 5, 13}}, a.private}))
 	certificate := &ssh.Certificate{Key: must(ssh.NewPublicKey(a.private.Public())), ValidPrincipals: []string{"ann"}}
 	must(0, certificate.SignCert(strings.NewReader(strings.Repeat("n", 64)), must(ssh.NewSignerFromKey(a.private))))
 	for content, want := range map[string]string{
@@ -122,6 +128,7 @@ func TestFormsThatAreNamed(t *testing.T) {
 		"|1|c2FsdA==|aGFzaA== " + a.String():                     "known_hosts",
 		"[a.example]:2222 " + a.String():                         "known_hosts",
 		"@revoked a.example " + a.String():                       "known_hosts",
+		string(encrypted):                                        "encrypted key in DER",
 		a.String()[:60]:                                          "truncated",
 		"256 " + a.Fingerprint() + " ann (ED25519)":              "fingerprint",
 		string(ssh.MarshalAuthorizedKey(certificate)):            "certificate",
