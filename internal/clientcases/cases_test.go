@@ -732,7 +732,11 @@ func kill(t *testing.T, c *cluster, drivers []*driver) {
 
 func pruned(t *testing.T, c *cluster, drivers []*driver) {
 	topic, reference := ownTopic(t), c.reference(t, 0)
-	entry := drivers[0].call(c.all(), "append", object{"topic": topic, "value": []byte("old")}).ok(t)
+	owner, large := newWriter(t, ""), topic+"/large"
+	for _, value := range []string{"old", "current"} {
+		drivers[0].call(c.all(), "append", object{"topic": topic, "value": []byte(value), "signer": owner.private}).ok(t)
+	}
+	entry := drivers[0].call(c.all(), "append", object{"topic": large, "value": make([]byte, 64<<10+1)}).ok(t)
 	value := string(own(t, "old"))
 	old := drivers[0].call(c.all(), "submit", object{"value": []byte(value)}).ok(t)
 	// A node moves its first block before it deletes the values. Only its next step shows that they are gone.
@@ -757,9 +761,15 @@ func pruned(t *testing.T, c *cluster, drivers []*driver) {
 		d.call(with(c.all(), "timeout", 202), "get", object{"id": old.ID}).is(t, value)
 		d.call(c.all(), "get", object{"id": old.ID, "fresh": true}).is(t, value)
 		d.call(at(c.urls[0]), "get", object{"position": from}).fails(t, "Refused pruned")
-		d.call(with(c.all(), "timeout", 203), "entries", object{"topic": topic}).is(t, "old")
-		stub := d.call(with(at(c.urls[0]), "key", c.key), "last", object{"topic": topic}).ok(t)
-		if !stub.Pruned || stub.Number != entry.Number {
+		d.call(with(c.all(), "timeout", 203), "entries", object{"topic": topic}).is(t, "old", "current")
+		pruning := with(at(c.urls[0]), "key", c.key)
+		d.call(pruning, "last", object{"topic": topic}).is(t, "current")
+		proof := d.call(pruning, "prove_topic", object{"topic": topic})
+		if proof.ok(t); d.call(nil, "verify_topic", object{"key": c.key, "proof": proof.result}).ok(t).Missing != 1 {
+			t.Errorf("one value is missing from %s", proof.result)
+		}
+		stub := d.call(pruning, "last", object{"topic": large}).ok(t)
+		if !stub.Pruned || stub.Number != entry.Number || stub.Value != nil {
 			t.Errorf("the pruned entry is %+v", stub)
 		}
 	})

@@ -38,7 +38,7 @@ type object = map[string]any
 type result struct {
 	Block, Index, Number, Count, Height uint64
 	ID, Cluster, Writer, Name, Owner    string
-	Version                             uint64
+	Missing, Version                    uint64
 	Writers                             []string
 	Value                               []byte
 	Pruned, Complete                    bool
