@@ -66,6 +66,14 @@ func TestVectorsInJavaScript(t *testing.T) {
 	bothSay(t, readVectors(t))
 }
 
+func TestArgumentsInJavaScript(t *testing.T) {
+	tier.Slow(t)
+	needProgram(t, "node")
+	if out, err := exec.CommandContext(t.Context(), "node", "testdata/arguments.mjs").CombinedOutput(); err != nil {
+		t.Errorf("%v\n%s", err, out)
+	}
+}
+
 func TestCheckersAgreeOnChanges(t *testing.T) {
 	tier.Slow(t)
 	const changes = 10_000

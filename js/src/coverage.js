@@ -1,11 +1,13 @@
 // What a sequence of pages proves: docs/proofs.md, "A whole topic, one entry, or absence" and "A range".
 
+import { atMost } from "./arguments.js";
 import { trustedKey } from "./bls.js";
 import * as cbor from "./cbor.js";
-import { need, ProofError } from "./error.js";
+import { need } from "./error.js";
 import { numberAndTime, policyOf } from "./lists.js";
 import { decodePage } from "./page.js";
 import { Bounds } from "./range.js";
+import { pagesIn } from "./saved.js";
 import { proofMap, TopicChecker } from "./topic.js";
 
 /** @typedef {import("./entry.js").Policy} Policy */
@@ -71,31 +73,6 @@ function needCovered(bounds, entries, changes) {
     "the changes of the policy are of an earlier block or another era than the entries");
 }
 
-/** @param {Uint8Array} bytes of a file, as editors and PowerShell save it */
-function textOf(bytes) {
-  const mark = (bytes[0] << 8) | bytes[1];
-  return new TextDecoder(mark === 0xfffe ? "utf-16le" : mark === 0xfeff ? "utf-16be" : "utf-8").decode(bytes);
-}
-
-/**
- * @param {unknown} proof
- * @returns {Iterable<unknown>}
- */
-function documentsIn(proof) {
-  if (proof instanceof ArrayBuffer || proof instanceof Uint8Array) return documentsIn(textOf(new Uint8Array(proof)));
-  if (typeof proof === "string") {
-    try {
-      // Within a document, a comma stands between two objects.
-      return proof.trim().split(/(?<=\})[ \t\r]*\n\s*(?=\{)/).flatMap((text) => JSON.parse(text));
-    } catch {
-      throw new ProofError("encoding", "the text is neither lines of JSON nor a JSON array");
-    }
-  }
-  if (typeof proof === "object" && proof !== null && Symbol.iterator in proof) return /** @type {Iterable<unknown>} */ (proof);
-  if (Object.prototype.toString.call(proof) === "[object Object]") return [proof];
-  throw new TypeError("the proof of a topic is an array of pages, one page, or the text or bytes of a file with them");
-}
-
 /**
  * @typedef {object} ProvedTopic a whole topic, a range of it, or else one entry
  * @property {string} cluster in hexadecimal
@@ -122,10 +99,11 @@ function documentsIn(proof) {
  * @throws {ProofError | TypeError}
  */
 export function verifyTopic(key, proof, range) {
+  atMost(arguments, 3);
   trustedKey(key); // null would check no proof
   const wanted = Bounds.of(range);
   let stated = wanted, bounds = wanted, /** @type {Excerpt | undefined} */ ofEntries, /** @type {Excerpt | undefined} */ ofChanges;
-  for (const document of documentsIn(proof)) {
+  for (const document of pagesIn(proof)) {
     const page = decodePage(document), states = Bounds.statedBy(document);
     if (!ofEntries) {
       [stated, bounds] = [states, wanted.none ? states : wanted];

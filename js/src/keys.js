@@ -1,11 +1,13 @@
 // From the trusted key to the one that has signed: docs/proofs.md, "Changes of key".
 
+import { atMost } from "./arguments.js";
 import { blockMessage, header } from "./block.js";
 import { Key, trustedKey } from "./bls.js";
 import { fromHex, hash, same } from "./bytes.js";
 import * as cbor from "./cbor.js";
 import { need, ProofError } from "./error.js";
 import { Members } from "./members.js";
+import { documentIn } from "./saved.js";
 
 export const links = cbor.array(cbor.map({ header, certificate: cbor.bytes, key: cbor.bytes, members: cbor.hash }));
 
@@ -71,12 +73,13 @@ export function checkSigner(trusted, all, signed, what) {
 /**
  * Checks the answer of GET /v1/eras.
  * @param {string} key the trusted one, in hexadecimal
- * @param {unknown} document
+ * @param {unknown} document parsed, or the text or bytes of its file
  * @returns {{key: string}} the later key that follows from it
  * @throws {ProofError}
  */
 export function verifyEras(key, document) {
-  const trusted = trustedKey(key), members = new Members(document), named = members.string("key");
+  atMost(arguments, 2);
+  const trusted = trustedKey(key), members = new Members(documentIn(document)), named = members.string("key");
   const led = follow(trusted, cbor.decode(links, members.base64("links"), "encoding"));
   need(led.key.hex === named, "key", "the links do not lead to the named key");
   return { key: named };

@@ -1,5 +1,6 @@
 // A part of a topic: docs/proofs.md, "A range".
 
+import { integerFrom, readOptions, readTime } from "./arguments.js";
 import { need } from "./error.js";
 import { Members } from "./members.js";
 
@@ -10,29 +11,16 @@ const maxTime = 253402300799999;
  * @typedef {object} Range begins with from or since, and ends with to or until. Any may be left out
  * @property {number} [from] the number of its first entry
  * @property {number} [to] and of its last
- * @property {Date | string} [since] it has the entries from this time
- * @property {Date | string} [until] up to, but excluding, this one
+ * @property {Date | string | number} [since] it has the entries from this time
+ * @property {Date | string | number} [until] up to, but excluding, this one
  */
 
 /** @typedef {{number: number, time: number | Date, change?: boolean}} Item an entry, a change, or the record of one */
 
-/** @type {(name: string, number: unknown) => number} */
-function numberOf(name, number) {
-  if (number !== undefined && !(Number.isSafeInteger(number) && Number(number) >= 1)) throw new TypeError(`${name} is not an integer from 1 on`);
-  return Number(number ?? 0);
-}
+const readers = { from: integerFrom(1), to: integerFrom(1), since: readTime, until: readTime };
 
-/** @type {(name: string, time: unknown) => number} */
-function timeOf(name, time) {
-  if (time === undefined) return 0;
-  const text = typeof time === "string" && /^\d{4}-\d\d-\d\d($|[T ]\d\d:)/.test(time) ? time : "";
-  const day = text.slice(0, 10), ms = time instanceof Date ? time.getTime() : Date.parse(text);
-  // Date takes February 30 for a day in March.
-  if (Number.isNaN(ms) || (text && new Date(day).toISOString().slice(0, 10) !== day)) {
-    throw new TypeError(`${name} is neither a Date nor a text like "2027-01-31" or "2027-01-31T12:00:00Z"`);
-  }
-  return Math.max(1, ms + Number(/\.\d{3}0*[1-9]/.test(text))); // rounding up keeps the same blocks on each side
-}
+/** @type {(time: unknown) => number} 0 would set no bound */
+const millisOf = (time) => (time ? Math.max(1, Number(time)) : 0);
 
 /** A range in the units of records. 0 is no bound. */
 export class Bounds {
@@ -50,10 +38,8 @@ export class Bounds {
    * @throws {TypeError}
    */
   static of(range = {}) {
-    if (Object.prototype.toString.call(range) !== "[object Object]") throw new TypeError("a range is an object with from, to, since or until");
-    const { from, to, since, until, ...others } = range, [unknown] = Object.keys(others);
-    if (unknown !== undefined) throw new TypeError(`a range has from, to, since and until, but no ${JSON.stringify(unknown)}`);
-    const bounds = new Bounds({ from: numberOf("from", from), to: numberOf("to", to), since: timeOf("since", since), until: timeOf("until", until) });
+    const { from = 0, to = 0, since, until } = readOptions(range, readers);
+    const bounds = new Bounds({ from, to, since: millisOf(since), until: millisOf(until) });
     if (bounds.#fault) throw new TypeError(bounds.#fault);
     return bounds;
   }

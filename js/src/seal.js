@@ -5,6 +5,7 @@ import { bls12_381 } from "@noble/curves/bls12-381.js";
 import { ed25519 } from "@noble/curves/ed25519.js";
 import { bytesToNumberLE } from "@noble/curves/utils.js";
 import { sha512 } from "@noble/hashes/sha2.js";
+import { atMost } from "./arguments.js";
 import { idSize } from "./batch.js";
 import { decodeG1, decodeG2, encodePairing, hashToG1, multiplyBlinded, randomScalar, trustedKey } from "./bls.js";
 import { fromHex, hash, join, none, same } from "./bytes.js";
@@ -124,6 +125,7 @@ export function parseValue(payload) {
  * @param {Part} text
  */
 export function sealValue(key, id, text) {
+  atMost(arguments, 3);
   const to = trustedKey(key), idBytes = fromHex(id);
   if (idBytes?.length !== idSize) throw new TypeError("an id has 32 hexadecimal digits");
   const once = ed25519.utils.randomSecretKey(), sender = ed25519.getPublicKey(once);
@@ -147,6 +149,7 @@ export const openValue = (payload, opening) => parseValue(payload).open(fromHex(
  * @param {Part} text
  */
 export function sealTo(key, statement, owner, text) {
+  atMost(arguments, 4);
   const to = trustedKey(key);
   return lock(join(envelopePrefix, keyID(to)), to, attestedMessage(statement), owner, text);
 }
@@ -159,6 +162,7 @@ export function sealTo(key, statement, owner, text) {
  * @throws {Shut}
  */
 export function openEnvelope(envelope, certificate, owner) {
+  atMost(arguments, 3);
   const headSize = envelopePrefix.length + keyIDSize;
   checkForm(envelope, envelopePrefix, headSize);
   return unlock(envelope, headSize, fromHex(certificate) ?? none, owner);

@@ -25,8 +25,11 @@ export function textOf(file, name) {
   if (content === null) throw new TypeError(`${name} is neither text nor bytes`);
   if (content.length > maxFile) throw new TypeError(`${name} is too large`);
   if (typeof content === "string") return content.replace(/^\uFEFF/, "");
-  return new TextDecoder(content[0] === 0xff ? "utf-16le" : content[0] === 0xfe ? "utf-16be" : "utf-8").decode(content);
+  return decodeText(content);
 }
+
+/** @param {Uint8Array} bytes of a file, as editors and PowerShell save it */
+export const decodeText = (bytes) => new TextDecoder(bytes[0] === 0xff ? "utf-16le" : bytes[0] === 0xfe ? "utf-16be" : "utf-8").decode(bytes);
 
 /** The headers of private key files, and how OpenSSH's, PKCS #8 and a whole file of OpenSSH begin in base64. */
 const privateKey = /PRIVATE KEY-----|PuTTY-User-Key-File|b3BlbnNzaC1rZXktdj|CAQ[AE]wBQYDK2VwBCIE|LS0tLS1CRUdJTiB(PUEVOU1NI|QUklWQVRF)/;

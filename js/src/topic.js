@@ -1,5 +1,6 @@
 // The pages of a topic: docs/proofs.md, "A page".
 
+import { atMost, integerFrom, nullable, readFlag, readOptions, readTime } from "./arguments.js";
 import { header } from "./block.js";
 import { trustedKey } from "./bls.js";
 import { hash, join, none, same, toHex } from "./bytes.js";
@@ -54,6 +55,12 @@ export const proofMap = cbor.map({ head, nodes: cbor.array(cbor.bytes), hashes: 
  * @property {{era: number, time: Date, hash: string, key: string} | null} signed that block and the key that has signed; null without a key
  */
 
+/** @type {Record<string, import("./arguments.js").Reader>} A limit changes no check, and writerKey reads the writer. */
+const queryReaders = {
+  topic: String, writer: String, changes: readFlag, since: readTime, limit: nullable(integerFrom(0)),
+  offset: nullable(integerFrom(0)), from: nullable(integerFrom(0)), last: nullable(integerFrom(1)),
+};
+
 /** @type {(query: Query, item: {number: number, time: number}) => boolean} */
 const skips = ({ from, since }, { number, time }) => number < (from ?? 0) || time < new Date(since || 0).getTime();
 
@@ -99,9 +106,11 @@ export class TopicChecker {
    * @throws {TypeError}
    */
   constructor(key, query) {
+    atMost(arguments, 2);
+    const { from, since, last, offset } = readOptions({ ...query, since: query?.since || undefined }, queryReaders);
+    if ([from, since, last, offset].filter(Boolean).length > 1) throw new TypeError("from, since, last and offset each say where to begin, and cannot be combined");
     this.#key = key === null ? null : trustedKey(key);
     this.query = { ...query, ...(query.writer && { writer: writerKey(query.writer).text }) };
-    if (query.since && Number.isNaN(new Date(query.since).getTime())) throw new TypeError("since is not a time");
   }
 
   /**

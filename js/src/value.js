@@ -1,5 +1,6 @@
 // The proof of a value: docs/proofs.md, "A value" and "The text of a sealed value".
 
+import { atMost } from "./arguments.js";
 import { idSize, recordOf } from "./batch.js";
 import { climb, header, leafOf, maxLeaves } from "./block.js";
 import { trustedKey } from "./bls.js";
@@ -11,6 +12,7 @@ import { links } from "./keys.js";
 import { Members } from "./members.js";
 import { indexOf, isSkipped } from "./position.js";
 import { keyID, parseValue, Shut } from "./seal.js";
+import { documentIn } from "./saved.js";
 
 const uint32 = cbor.uint(32);
 const proofMap = cbor.map({
@@ -69,21 +71,25 @@ function check(trusted, members) {
 /**
  * Checks that a value is in the log.
  * @param {string} key the trusted one, in hexadecimal
- * @param {unknown} document
+ * @param {unknown} document parsed, or the text or bytes of its file
  * @returns {Proved}
  * @throws {ProofError}
  */
-export const verifyValue = (key, document) => check(trustedKey(key), new Members(document)).proved;
+export function verifyValue(key, document) {
+  atMost(arguments, 2);
+  return check(trustedKey(key), new Members(documentIn(document))).proved;
+}
 
 /**
  * Checks that a sealed value is in the log, and opens it with the document's "opening".
  * @param {string} key the trusted one, in hexadecimal
- * @param {unknown} document
+ * @param {unknown} document parsed, or the text or bytes of its file
  * @returns {Proved & {text: Uint8Array | null}} no text if it is sealed to another key: the trusted one may be too new
  * @throws {ProofError}
  */
 export function verifyText(key, document) {
-  const trusted = trustedKey(key), members = new Members(document), opening = members.hex("opening");
+  atMost(arguments, 2);
+  const trusted = trustedKey(key), members = new Members(documentIn(document)), opening = members.hex("opening");
   const { proved, keyOfEra } = check(trusted, members);
   try {
     const sealed = parseValue(proved.value);

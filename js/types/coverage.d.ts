@@ -23,7 +23,7 @@
  * @returns {ProvedTopic}
  * @throws {ProofError | TypeError}
  */
-export function verifyTopic(key: string, proof: Iterable<unknown> | object | string | Uint8Array | ArrayBuffer, range?: import("./range.js").Range): ProvedTopic;
+export function verifyTopic(key: string, proof: Iterable<unknown> | object | string | Uint8Array | ArrayBuffer, range?: import("./range.js").Range, ...args: any[]): ProvedTopic;
 /**
  * a whole topic, a range of it, or else one entry
  */

@@ -42,11 +42,11 @@ export function checkSigner(trusted: Key, all: ReturnType<typeof links>, signed:
 /**
  * Checks the answer of GET /v1/eras.
  * @param {string} key the trusted one, in hexadecimal
- * @param {unknown} document
+ * @param {unknown} document parsed, or the text or bytes of its file
  * @returns {{key: string}} the later key that follows from it
  * @throws {ProofError}
  */
-export function verifyEras(key: string, document: unknown): {
+export function verifyEras(key: string, document: unknown, ...args: any[]): {
     key: string;
 };
 export const links: cbor.Type<({

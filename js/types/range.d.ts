@@ -64,11 +64,11 @@ export type Range = {
     /**
      * it has the entries from this time
      */
-    since?: string | Date | undefined;
+    since?: string | number | Date | undefined;
     /**
      * up to, but excluding, this one
      */
-    until?: string | Date | undefined;
+    until?: string | number | Date | undefined;
 };
 /**
  * an entry, a change, or the record of one

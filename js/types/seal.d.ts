@@ -16,7 +16,7 @@ export function parseValue(payload: Uint8Array): {
  * @param {string} id of 16 bytes
  * @param {Part} text
  */
-export function sealValue(key: string, id: string, text: Part): Uint8Array<ArrayBufferLike>;
+export function sealValue(key: string, id: string, text: Part, ...args: any[]): Uint8Array<ArrayBufferLike>;
 /**
  * Makes an envelope, which the attestation of the statement opens.
  * @param {string} key
@@ -24,7 +24,7 @@ export function sealValue(key: string, id: string, text: Part): Uint8Array<Array
  * @param {Part} owner
  * @param {Part} text
  */
-export function sealTo(key: string, statement: Statement, owner: Part, text: Part): Uint8Array<ArrayBufferLike>;
+export function sealTo(key: string, statement: Statement, owner: Part, text: Part, ...args: any[]): Uint8Array<ArrayBufferLike>;
 /**
  * Ask certifies first, for the reason that openValue gives.
  * @param {Uint8Array} envelope
@@ -32,7 +32,7 @@ export function sealTo(key: string, statement: Statement, owner: Part, text: Par
  * @param {Part} owner
  * @throws {Shut}
  */
-export function openEnvelope(envelope: Uint8Array, certificate: string, owner: Part): Uint8Array<ArrayBufferLike>;
+export function openEnvelope(envelope: Uint8Array, certificate: string, owner: Part, ...args: any[]): Uint8Array<ArrayBufferLike>;
 /**
  * Is for proofs about what a statement opens, like Tx.Lock of the Go package app.
  * @param {string} key

@@ -12,4 +12,5 @@ export function asBytes(given: unknown): Uint8Array | null;
  * @throws {TypeError}
  */
 export function textOf(file: unknown, name: string): string;
+export function decodeText(bytes: Uint8Array): string;
 export function hasPrivateKey(text: string): boolean;

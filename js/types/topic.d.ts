@@ -63,7 +63,7 @@ export class TopicChecker {
      * @param {Query} query
      * @throws {TypeError}
      */
-    constructor(key: string | null, query: Query);
+    constructor(key: string | null, query: Query, ...args: any[]);
     /** @type {Query} what the next page must answer */
     query: Query;
     /** How long the list is known to be. No later page may be of a shorter one. */

@@ -1,15 +1,22 @@
 // @ts-nocheck
 /**
+ * Checks that a value is in the log.
+ * @param {string} key the trusted one, in hexadecimal
+ * @param {unknown} document parsed, or the text or bytes of its file
+ * @returns {Proved}
+ * @throws {ProofError}
+ */
+export function verifyValue(key: string, document: unknown, ...args: any[]): Proved;
+/**
  * Checks that a sealed value is in the log, and opens it with the document's "opening".
  * @param {string} key the trusted one, in hexadecimal
- * @param {unknown} document
+ * @param {unknown} document parsed, or the text or bytes of its file
  * @returns {Proved & {text: Uint8Array | null}} no text if it is sealed to another key: the trusted one may be too new
  * @throws {ProofError}
  */
-export function verifyText(key: string, document: unknown): Proved & {
+export function verifyText(key: string, document: unknown, ...args: any[]): Proved & {
     text: Uint8Array | null;
 };
-export function verifyValue(key: string, document: unknown): Proved;
 export type Proof = ReturnType<typeof proofMap>;
 export type Proved = {
     block: number;
