@@ -85,7 +85,7 @@ var pages = map[string]page{
 		`abad submit --topic audit --sign mallory`, `exits 1 abad submit --topic audit --sign mallory`,
 		`abad submit --topic audit --sign hr "carol`, `exits 1 abad submit --topic audit --sign hr "carol`,
 		`abad submit --topic names/example.org --sign mallory`, `exits 1 abad submit --topic names/example.org --sign mallory`,
-		`abad verify --key cluster.toml --proof forged`, `exits 1 abad verify --key cluster.toml --proof forged`,
+		`abad verify --cluster cluster.toml --proof forged`, `exits 1 abad verify --cluster cluster.toml --proof forged`,
 		"--from 3 --follow", "--from 3 --follow --limit 1",
 	}},
 	"docs/sealed.md": {
