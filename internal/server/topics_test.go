@@ -107,7 +107,7 @@ func TestTopicsOfAnOlderProtocol(t *testing.T) {
 	s.want(s.call("POST", "/v1/values", string(e.Encode())), 200, "")
 }
 
-// An entry pays for what stays of it: at its token, and at its member.
+// An entry pays for what stays of it, which includes its value: at its token, and at its member.
 func TestQuotasPayForTopics(t *testing.T) {
 	tokens, policy := holders()
 	c := apitest.StartClusterWith(t, 1, func(conf *node.Config) { conf.Limits.MemberBytes = 10_000 }, nil)
@@ -127,9 +127,9 @@ func TestQuotasPayForTopics(t *testing.T) {
 		}
 	}
 	takes(access.Read, 0, 403, "")
-	takes(access.Submit, 3, 429, "this token")
-	takes(access.Operate, 3, 429, "this token")
-	takes(access.App, 0, 429, "this member")
+	takes(access.Submit, 2, 429, "this token")
+	takes(access.Operate, 2, 429, "this token")
+	takes(access.App, 1, 429, "this member")
 }
 
 func TestTopicQueries(t *testing.T) {

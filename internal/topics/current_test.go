@@ -15,8 +15,11 @@ import (
 	"abad/api"
 	"abad/bft"
 	"abad/internal/codec"
+	"abad/internal/logstore"
 	"abad/internal/pace"
+	"abad/internal/system"
 	"abad/internal/testnet"
+	"abad/internal/tier"
 	"abad/store"
 	"abad/topic"
 )
@@ -140,6 +143,7 @@ func TestAnOlderHeadHasItsCurrentValue(t *testing.T) {
 }
 
 func TestCurrentValuesOutliveTheirIndex(t *testing.T) {
+	tier.Slow(t)
 	testnet.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
 		r.grow(r.entry("a", "old"))
@@ -396,5 +400,72 @@ func TestDamageCostsOnlyItsOwnValues(t *testing.T) {
 		rest()
 		r.hasRegistered(2)
 		r.shows("names/2", gone)
+	})
+}
+
+// The topics of a halted node may never run. Its pruned log has no entries, so its backup is complete.
+func TestABackupWithoutEntriesNeedsNoValues(t *testing.T) {
+	testnet.Bubble(t, func(t *testing.T) {
+		r := newRig(t)
+		r.grow()
+		r.pruneAll()
+		r.stop()
+		must(t, New(r.config).Export(1, func(m store.Meta) error { return fmt.Errorf("it has %s", m.Name) }))
+	})
+}
+
+// The successor of a value is after the backup, and the log goes on while that is written.
+func TestABackupHasTheValuesOfItsHeight(t *testing.T) {
+	testnet.Bubble(t, func(t *testing.T) {
+		r := newRig(t)
+		r.grow(r.entry("a", "the old value"))
+		r.pruneAll()
+		var backup []byte
+		must(t, r.Export(1, func(m store.Meta) error {
+			if backup == nil {
+				r.grow(r.entry("a", "the new value"))
+				rest()
+				r.prune(0)
+			}
+			backup = append(backup, m.Data...)
+			return nil
+		}))
+		if !bytes.Contains(backup, []byte("the old value")) {
+			t.Error("the backup lacks the value")
+		}
+	})
+}
+
+// Pruning is what frees the disk, so the values are copied although it is full, but only for the next blocks.
+func TestAFullDiskIsPrunedWithItsCurrentValues(t *testing.T) {
+	tier.Slow(t)
+	testnet.Bubble(t, func(t *testing.T) {
+		r := newRig(t)
+		dir := testnet.StoreDir(t)
+		open := func(minFree uint64) {
+			disk, err := store.Open(dir, store.Options{MinFree: minFree})
+			must(t, err)
+			t.Cleanup(func() { disk.Close() })
+			r.config.Store = disk
+			r.config.Reader = logstore.NewReader(logstore.ReaderConfig{Store: disk, Keys: r.config.Keys, Height: disk.Height, Wait: r.grown.Wait})
+		}
+		r.restart(func() { open(0) })
+		for i := range 2 * flushBytes / topic.MaxCurrent {
+			r.grow(r.entry(fmt.Sprint("large/", i), string(make([]byte, topic.MaxCurrent))))
+		}
+		register(1, r)
+		rest()
+		r.restart(func() {
+			free, err := system.FreeSpace(dir)
+			must(t, err, r.config.Store.Close())
+			open(2 * free)
+		})
+		height := r.config.Store.Height()
+		r.Prunable(height)
+		if rest(); r.Prunable(height) == height {
+			t.Error("all values were copied before any block was pruned")
+		}
+		r.pruneAll()
+		r.hasRegistered(1)
 	})
 }

@@ -275,7 +275,8 @@ func (s *Service) Export(height uint64, put func(store.Meta) error) error {
 	// The sweep waits, or it might replace a value by one that is after the backup.
 	s.update(func() { s.keeping.exports++ })
 	defer s.update(func() { s.keeping.exports-- })
-	if err := s.exportJournal(height, put); err != nil {
+	some := false
+	if err := s.exportJournal(height, func(m store.Meta) error { some = true; return put(m) }); err != nil || !some {
 		return err
 	}
 	return s.exportValues(put)
