@@ -528,7 +528,7 @@ e].flatMap(n=>[n.c2,n.c1,n.c0]).flatMap(n=>[n.c1,n.c0]).map(n=>st(n,al))),Nr=()=
 e.multiply(ba.sub(t,n)))}var Bn=class e{constructor(t,n){this.bytes=t,this.hex=$(t),this.point=n}static from(t){let n=t&&as(t);return t&&n&&new e(t,n)}signed(t,n){
 let r=is(n);return r!==null&&da.eql(Qt.pairingBatch([{g1:r.negate(),g2:ma.Point.BASE},{g1:Ir(t),g2:this.point}]),da.ONE)}},Zn=null;function ct(e){if(!Zn||Zn.hex!==
 e){let t=Yt(String(e).trim());if(Zn=Bn.from(t),!Zn)throw new TypeError("this is not the key of a cluster"+(t?.length===96?"":", which is 192 hexadecimal digits \
-and nothing else"))}return Zn}var Q=class e{#t;constructor(t){v(typeof t=="object"&&t!==null&&!Array.isArray(t),"encoding","expected a JSON object"),this.#t=t}object(t){return new e(this.#t[t])}any(t){
+and nothing else"))}return Zn}var W=class e{#t;constructor(t){v(typeof t=="object"&&t!==null&&!Array.isArray(t),"encoding","expected a JSON object"),this.#t=t}object(t){return new e(this.#t[t])}any(t){
 return this.#t[t]??null}array(t){let n=this.#t[t]??[];return v(Array.isArray(n),"encoding",`${t} is not an array`),n}flag(t){return this.any(t)!==null&&this.boolean(
 t)}boolean(t){let n=this.#t[t];return v(typeof n=="boolean","encoding",`${t} is neither true nor false`),n}integer(t){let n=this.#t[t]??0;return v(typeof n=="nu\
 mber"&&Number.isSafeInteger(n)&&n>=0,"encoding",`${t} is not an integer from 0 to 2^53 - 1`),n}string(t){let n=this.#t[t]??"";return v(typeof n=="string","encod\
@@ -547,12 +547,12 @@ new at("key",e):Object.assign(new at("key","it is signed by another key: that of
 throw r.length===0?Ur("the links do not begin with the trusted key",o,n):new at("key","a link is not signed by the key before it");r.push({era:s.header.era,key:o});
 let i=Bn.from(s.key);v(i,"key","a link has an invalid key"),o=i}return{key:o,earlier:r}}function Rr(e,t,n,r){let{key:o,earlier:s}=Ea(e,t,n);if(n.named!==""&&n.named!==
 o.hex)throw Ur("the proof names a key that does not follow from the trusted one",o,n);return v(o.signed(n.message,n.certificate),"certificate",`the ${r} is not \
-signed by this key`),{key:o,earlier:s}}function us(e,t){j(arguments,2);let n=ct(e),r=new Q(Be(t)),o=r.string("key"),s=Ea(n,kt(ln,r.base64("links"),"encoding"));
-return v(s.key.hex===o,"key","the links do not lead to the named key"),{key:o}}var Gn=({topic:e,value:t})=>q("abad/attested/v1",G(e),G(t));function ll(e,t){j(arguments,2);let n=ct(e),r=new Q(Be(t)),o=r.string("name"),s=r.boolean("value"),i=r.
+signed by this key`),{key:o,earlier:s}}function us(e,t){j(arguments,2);let n=ct(e),r=new W(Be(t)),o=r.string("key"),s=Ea(n,kt(ln,r.base64("links"),"encoding"));
+return v(s.key.hex===o,"key","the links do not lead to the named key"),{key:o}}var Gn=({topic:e,value:t})=>q("abad/attested/v1",G(e),G(t));function ll(e,t){j(arguments,2);let n=ct(e),r=new W(Be(t)),o=r.string("name"),s=r.boolean("value"),i=r.
 object("proof"),a=i.string("key"),c=i.hex("certificate"),f=q("abad/decided/v1",i.hex("cluster",32),ce(i.integer("era")),G(o),Uint8Array.of(Number(s))),l=n.signed(
 f,c);if(!l&&a!==""&&a!==n.hex)throw Ur("the decision names another key",n,{named:a,message:f,certificate:c});return v(l,"certificate","the decision is not signe\
-d by this key"),{name:o,value:s}}function ul(e,t){j(arguments,2);let n=ct(e),r=new Q(Be(t)),o={topic:r.string("topic"),value:r.base64("value")};return v(n.signed(
-Gn(o),r.hex("certificate")),"certificate","the attestation is not signed by this key"),o}function hl(e,t){j(arguments,2);let n=ct(e),r=new Q(Be(t)),o=r.integer(
+d by this key"),{name:o,value:s}}function ul(e,t){j(arguments,2);let n=ct(e),r=new W(Be(t)),o={topic:r.string("topic"),value:r.base64("value")};return v(n.signed(
+Gn(o),r.hex("certificate")),"certificate","the attestation is not signed by this key"),o}function hl(e,t){j(arguments,2);let n=ct(e),r=new W(Be(t)),o=r.integer(
 "round"),s=r.hex("signature"),i=G(s);return v(r.string("randomness")===$(i),"value","the randomness is not the hash of the signature"),v(n.signed(G(ce(o)),s),"c\
 ertificate","the round is not signed by this key"),{round:o,randomness:i}}var je=BigInt(0),dt=BigInt(1),hs=BigInt(2),dl=BigInt(8);function pl(e,t,n,r){let o=e.sqr(n),s=e.sqr(r),i=e.add(e.mul(t.a,o),s),a=e.add(e.ONE,e.mul(t.d,e.mul(o,s)));
 return e.eql(i,a)}function ml(e,t={}){let n=Sr("edwards",e,t,t.FpFnLE),{Fp:r,Fn:o}=n,s=n.CURVE,{h:i}=s;ye(t,{},{uvRatio:"function"});let a=hs<<BigInt(o.BYTES*8)-
@@ -662,9 +662,9 @@ r}function Fr(e,t,n,r){let o=t+n.length,s=new Map,i=0;function a(c,f){if(c===f)r
 c===1)l=Er(n[c-t]);else{let u=Da(c,f);l=Dn(a(c,u),a(u,f))}return s.set(`${c} ${f}`,l),l}return v(Z(a(0,e.count),e.root)&&i===r.length,"range","the entries are n\
 ot those of the signed list"),a}function Da(e,t){let n=1;for(;2*n<t-e;)n*=2;return e+n}function qr(e,t,n,r){if(t<=n||e>=r)return[[e,t]];if(e>=n&&t<=r)return[];let o=Da(
 e,t);return[...qr(e,o,n,r),...qr(o,t,n,r)]}var qa=1e3,Pa=32;function jr(e){let t=e??kn;return v(typeof t=="string"&&ys(t),"encoding","a writer's key is malformed"),t}var Es=e=>({owner:jr(e.any("owner")),
-writers:e.array("writers").map(jr),anybody:e.flag("anybody")});function Ql(e){let t=new Q(e??{});return{number:t.integer("number"),block:t.integer("block"),index:t.
+writers:e.array("writers").map(jr),anybody:e.flag("anybody")});function Ql(e){let t=new W(e??{});return{number:t.integer("number"),block:t.integer("block"),index:t.
 integer("index"),time:t.integer("time"),writer:jr(t.any("writer")),digest:t.hex("digest",Pa),change:t.flag("change"),policy:t.any("policy")===null?null:Es(t.object(
-"policy")),pruned:t.flag("pruned"),header:t.string("header"),value:t.base64("value"),signature:t.string("signature")}}function ke(e){let t=new Q(e),n=t.array("e\
+"policy")),pruned:t.flag("pruned"),header:t.string("header"),value:t.base64("value"),signature:t.string("signature")}}function ke(e){let t=new W(e),n=t.array("e\
 ntries");v(n.length<=qa,"encoding",`the page has more than ${qa} entries`);let r={cluster:$(t.hex("cluster",Pa)),topic:t.string("topic"),writer:t.any("writer")===
 null?null:jr(t.any("writer")),changes:t.flag("changes"),height:t.integer("height"),count:t.integer("count"),offset:t.integer("offset"),entries:n.map(Ql),named:t.
 string("key"),proof:t.base64("proof")};return v(Se(r.topic),"encoding","no topic can have this name"),v(!(r.changes&&r.writer),"encoding","the page is of two li\
@@ -695,7 +695,7 @@ p(0,c)),"range","the page continues other entries than those before it: has ther
  page leaves out the entry before it");let{key:m}=Rr(t,r.links,{named:n.named,message:q("abad/topics/v1",l,r.root),certificate:r.certificate},"head");return{root:p(
 0,c+d.length),signed:{era:Number(f.era),time:new Date(Number(f.time)),hash:$(l),key:m.hex}}}};var nu=0xe677d21fdbff,ru={from:bt(1),to:bt(1),since:Re,until:Re},$a=e=>e?Math.max(1,Number(e)):0,Te=class e{constructor({from:t,to:n,since:r,until:o}){this.from=
 t,this.to=n,this.since=r,this.until=o}static of(t={}){let{from:n=0,to:r=0,since:o,until:s}=rt(t,ru),i=new e({from:n,to:r,since:$a(o),until:$a(s)});if(i.#t)throw new TypeError(
-i.#t);return i}static statedBy(t){let n=new Q(new Q(t).any("range")??{}),r=new e({from:n.integer("from"),to:n.integer("to"),since:n.integer("since"),until:n.integer(
+i.#t);return i}static statedBy(t){let n=new W(new W(t).any("range")??{}),r=new e({from:n.integer("from"),to:n.integer("to"),since:n.integer("since"),until:n.integer(
 "until")});return v(!r.#t,"encoding",r.#t),r}get#t(){let{from:t,to:n,since:r,until:o}=this;return Math.max(r,o)>nu?"a bound of the range is too large":t&&r||n&&
 o?"a range begins with either from or since, and ends with either to or until":n&&n<t||o&&o<=r?"the range ends before it begins":""}get none(){return!(this.from||
 this.to||this.since||this.until)}get range(){let{from:t,to:n,since:r,until:o}=this;return{...t&&{from:t},...n&&{to:n},...r&&{since:new Date(r)},...o&&{until:new Date(
@@ -815,8 +815,8 @@ c.place<c.leaves&&c.leaves<=gr,"batch","no block has such a place");let h=yr(xr(
 the block's root"),v(!_s(c.skip,c.record),"taken","the block has skipped this record");let d=Wa(c);v(Z(d.subarray(0,Ie),o)&&Z(d.subarray(Ie),s),"value","the pro\
 of is of another id or value");let p=a.length>0;v(r<f.values,"index","the block has fewer values"),v(!p||rc(c,a)===r,"index","the value has another index");let{
 key:m,earlier:w,signed:b}=tc(e,i,f,c,u);return{proved:{block:n,index:r,indexProved:p,id:$(o),value:s,time:new Date(Number(f.time)),hash:$(G(f.encoded)),key:m.hex,
-signed:b},keyOfEra:w.find(({era:y})=>y>=f.era)?.key??m}}function Hs(e,t){return j(arguments,2),vc(ct(e),new Q(Be(t))).proved}function Fu(e,t){j(arguments,2);let n=ct(
-e),r=new Q(Be(t)),o=r.hex("opening"),{proved:s,keyOfEra:i}=vc(n,r);try{let a=Jn(s.value);return v($(a.id)===s.id,"opening","the value is sealed for another id"),
+signed:b},keyOfEra:w.find(({era:y})=>y>=f.era)?.key??m}}function Hs(e,t){return j(arguments,2),vc(ct(e),new W(Be(t))).proved}function Fu(e,t){j(arguments,2);let n=ct(
+e),r=new W(Be(t)),o=r.hex("opening"),{proved:s,keyOfEra:i}=vc(n,r);try{let a=Jn(s.value);return v($(a.id)===s.id,"opening","the value is sealed for another id"),
 Z(a.keyID,no(i))?(v(i.signed(a.message,o),"opening","the opening is not the cluster's signature for this value"),{...s,text:a.open(o)}):{...s,text:null}}catch(a){
 throw a instanceof jt?new at("opening","the value does not open: "+a.message):a}}function ju(e,t){let n=e.slice(0,t).split(/\r?\n/);return[n.length,n.pop().length+1]}function Zu(e,t,n){let r=e.split(/\r?\n/),o="",s=(Math.log10(t+1)|0)+1;for(let i=t-
 1;i<=t+1;i++){let a=r[i-1];a&&(o+=i.toString().padEnd(s," "),o+=":  ",o+=a,o+=`
@@ -911,19 +911,19 @@ await r.freshHeight(n?t:t.within(r.patience(t)))}catch(c){if(n||!(c instanceof U
 Math.min(this.#n,a)),{heard:i,least:n?a:Math.min(o,a)}}checkEra(t,n){if(this.#t.several){if(this.dropped(t,n))throw new K("a forced restart has dropped the bloc\
 k of its page");if(n.era<this.#e.era)throw new K("it is behind")}}};var ao=new Set;function Qu(e){return new Promise(t=>{let n=globalThis.navigator?.locks,r=()=>t(()=>{});if(!n)return r();n.request(e,{ifAvailable:!0},o=>o?new Promise(
 s=>t(()=>s(null))):t(null)).catch(r)})}async function Cc(e){for(let t=0;t<4;t++){let n=`abad ${new URL(e).origin} ${t}`;if(ao.has(n))continue;ao.add(n);let r=await Qu(
-n);if(r)return()=>{r(),ao.delete(n)};ao.delete(n)}return null}var Ju=64,th=4,eh=1<<18,nh=65536,rh=500,W=()=>performance.now(),zs=({url:e})=>({hold:()=>Cc(e),async send(t,{headers:n,body:r,signal:o}){let i=await fetch(e+t,{
+n);if(r)return()=>{r(),ao.delete(n)};ao.delete(n)}return null}var Ju=64,th=4,eh=1<<18,nh=65536,rh=500,Q=()=>performance.now(),zs=({url:e})=>({hold:()=>Cc(e),async send(t,{headers:n,body:r,signal:o}){let i=await fetch(e+t,{
 method:r?"POST":"GET",headers:n,body:r,signal:o,redirect:"error",cache:"no-store"}).catch(c=>{throw new Error(`${c.message} (a browser does not say why: the nod\
 e is down or does not allow this origin, or a proxy refuses)`)}),a=i.body?.getReader();return{status:i.status,header:c=>i.headers.get(c)??"",read:async()=>(await a?.
-read())?.value}}}),sr=class e{#t=new Set;#e=!1;constructor(t,n){this.began=W(),this.deadline=this.began+t,this.signal=n}get left(){return this.#e||this.signal?.
-aborted?0:Math.max(0,this.deadline-W())}within(t){return new e(Math.min(t,this.left),this.signal)}stop=()=>{this.#e=!0;for(let t of this.#t)t()};wait(t,n){let r,
+read())?.value}}}),sr=class e{#t=new Set;#e=!1;constructor(t,n){this.began=Q(),this.deadline=this.began+t,this.signal=n}get left(){return this.#e||this.signal?.
+aborted?0:Math.max(0,this.deadline-Q())}within(t){return new e(Math.min(t,this.left),this.signal)}stop=()=>{this.#e=!0;for(let t of this.#t)t()};wait(t,n){let r,
 o;return new Promise((s,i)=>{this.#t.add(r=()=>s(void 0)),this.signal?.addEventListener("abort",this.stop),o=setTimeout(r,Math.max(0,Math.min(t,this.left,2**31-
 1))),n?.then(a=>s({value:a}),i)}).finally(()=>{clearTimeout(o),this.#t.delete(r),this.#t.size===0&&this.signal?.removeEventListener("abort",this.stop)})}},Nn=class{#t=new AbortController;#e;#n;#r=!1;#o="";#s;#i;constructor(t,n){
-this.#e=t,this.#s=this.#i=n}renew(){this.#s=this.#i}async#f(t){let n=W(),r;try{r=await this.#e.wait(this.#s,t)}catch(o){let{message:s,unsent:i,lasting:a,untrusted:c}=o;
+this.#e=t,this.#s=this.#i=n}renew(){this.#s=this.#i}async#f(t){let n=Q(),r;try{r=await this.#e.wait(this.#s,t)}catch(o){let{message:s,unsent:i,lasting:a,untrusted:c}=o;
 throw new K(this.#a(c?`its certificate is not trusted: ${s}`:s),{unsent:i,passing:!a&&!c})}if(!r)throw new K("it does not answer in time",{code:"silent"});return this.#s-=
-W()-n,r.value}#a(t){return typeof t!="string"?"":(this.#o?t.replaceAll(this.#o,"[token]"):t).slice(0,rh).replace(/[\p{Cc}\p{Cf}]/gu," ")}async open(t,n,r,o){this.#o=
+Q()-n,r.value}#a(t){return typeof t!="string"?"":(this.#o?t.replaceAll(this.#o,"[token]"):t).slice(0,rh).replace(/[\p{Cc}\p{Cf}]/gu," ")}async open(t,n,r,o){this.#o=
 r.headers.Authorization?.slice(7)??"",this.#s+=(r.body?.length??0)/Ju;let s=this.#n=await this.#f(t.send(n,{...r,signal:this.#t.signal}));if(s.status===200||s.status===
 202){if(/^text\/html/i.test(s.header("content-type")))throw Vs(s.status);return s}let i=s.header("retry-after"),a=/^\d+$/.test(i)?1e3*Number(i):Date.parse(i)-Date.
-now(),c=await this.json(nh).catch(()=>null),f=W()+(a||0);throw sh(c,o)?this.failure(s.status,c,f):Vs(s.status,f)}failure(t,n,r){let o=this.#a(n?.error),s=this.#a(
+now(),c=await this.json(nh).catch(()=>null),f=Q()+(a||0);throw sh(c,o)?this.failure(s.status,c,f):Vs(s.status,f)}failure(t,n,r){let o=this.#a(n?.error),s=this.#a(
 n?.hint),i=this.#a(n?.code)||(o&&t===404?"not_found":""),a=Number.isSafeInteger(n?.first)?n.first:void 0;return new K((o||`HTTP status ${t}`)+(s&&` (${s})`),{status:t,
 code:i,first:a,retryAt:r})}async read(){let t=await this.#f(this.#n.read());return t?this.#s=Math.min(this.#i,this.#s+t.length/th):this.#r=!0,t}async json(t){let n=new TextDecoder,
 r="",o=0;for(let s;s=await this.read();r+=n.decode(s,{stream:!0}))if((o+=s.length)>t)throw Bt(`it has more than ${t} bytes`);return Mc(r)}async*events(t){let n=new TextDecoder,
@@ -932,9 +932,9 @@ r="",o="",s="",i=0;for(let a;a=await this.read();)for(let[c,f]of n.decode(a,{str
 data:Mc(s)}),[o,s,i]=["","",0]),r=""),(i+=f.length+1)>t)throw Bt(`an event has more than ${t} bytes`);r+=f}}close(){this.#r||this.#t.abort()}},oh=["error","hint",
 "height","first","request_id"];function sh(e,t){return typeof e?.error!="string"?!1:e.code!==void 0?typeof e.code=="string"&&/^[a-z][a-z0-9_]*$/.test(e.code):!t&&
 Object.keys(e).every(n=>oh.includes(n))}function Mc(e){for(let t=0,n=/[,[{]/g;n.test(e);)if(++t>eh)throw Bt("it has too many elements");try{return JSON.parse(e)}catch{
-throw Bt("it is not JSON")}}function It(e,t){try{return t(new Q(e))}catch(n){throw n instanceof at?Bt(n.reason):n}}function co(e){let t=typeof e=="string"?e:Lt(
+throw Bt("it is not JSON")}}function It(e,t){try{return t(new W(e))}catch(n){throw n instanceof at?Bt(n.reason):n}}function co(e){let t=typeof e=="string"?e:Lt(
 e);if(t===null)throw new TypeError("a value is a string, a Uint8Array or an ArrayBuffer");if(t.length===0)throw new TypeError("a value has at least one byte");return q(
-t)}var Zt=5e3,Ys=1e3,ih=1e3,Js=32,ah=1e3,Dc=1<<20,qc=8<<20,Xs=3,ch=50,fh=2e3;function lh(e){let t=new Q(e.any("topics")??{});return e.any("node")!==-1&&e.flag("rea\
+t)}var Zt=5e3,Ys=1e3,ih=1e3,Js=32,ah=1e3,Dc=1<<20,qc=8<<20,Xs=3,ch=50,fh=2e3;function lh(e){let t=new W(e.any("topics")??{});return e.any("node")!==-1&&e.flag("rea\
 dy")&&!t.string("trouble")?e.integer("height"):t.integer("signed")}var uh=e=>({cluster:$(e.hex("cluster",32)),size:e.integer("nodes"),ready:e.flag("ready"),height:e.
 integer("height"),behind:e.integer("behind"),rules:e.integer("rules"),idTime:e.integer("id_time"),maxValue:e.integer("max_value"),era:e.integer("era"),ended:e.array(
 "ended").map(t=>typeof t=="string"?parseInt(t,10):NaN),provable:lh(e)}),fo=e=>Math.max(0,Math.floor((e-1)/3)),Pc=e=>Math.min(fh,ch*2**e)*(.5+Math.random()/2),Qs=e=>e!==
@@ -951,10 +951,10 @@ n?1/0:this.timeout,t)}patience(t){return Math.ceil(this.several?Math.min(Zt,Math
 t,c,r,{body:s,headers:i}),l=await c.json(o);if(f===202)throw new K("it is not in a block yet");return l}finally{c.close()}}status=async(t,n,r)=>{let o=await this.
 request(t,n,"/v1/status"+(r?"?fresh=true":""),Dc),s=It(o,uh);if(s.size===0)throw new K("it is not a node of abad",{passing:!1});if(this.#s(s))throw Hc();return{
 document:o,status:s}};#s(t){return this.id!==void 0&&t!==void 0&&t.cluster!==this.id}async#i(t){try{let{document:n,status:r}=await this.status(t,new sr(4*Zt));[
-t.status,t.follower,t.failure]=[r,n.node===-1,void 0]}catch(n){t.failure=n,t.link.leave?.()}t.status?.ready===!1&&t.link.leave?.(),[t.came,t.asking]=[W(),void 0]}async survey(t,n=-1/0){
-let r=W(),o=r+this.patience(t),s=i=>i.came>r-Ys&&i.came>=n;for(let i of this.all.filter(a=>a.came<Math.max(n,r-Ys/2)))i.asking??=s(i)?new Promise(a=>setTimeout(
+t.status,t.follower,t.failure]=[r,n.node===-1,void 0]}catch(n){t.failure=n,t.link.leave?.()}t.status?.ready===!1&&t.link.leave?.(),[t.came,t.asking]=[Q(),void 0]}async survey(t,n=-1/0){
+let r=Q(),o=r+this.patience(t),s=i=>i.came>r-Ys&&i.came>=n;for(let i of this.all.filter(a=>a.came<Math.max(n,r-Ys/2)))i.asking??=s(i)?new Promise(a=>setTimeout(
 a)).then(()=>this.#i(i)):this.#i(i);for(;;){let i=this.all.filter(u=>s(u)&&!u.failure),a=Xe(i,u=>u.status?.cluster),c=this.all.filter(u=>u.asking&&!s(u)&&(i.length===
-0||u.failure?.code!=="silent")),l=(i.length>=this.most&&(this.id||a.length===1)?c.some(u=>u.came<0)?Math.min(o,r+Ys):0:o)-W();if(c.length===0||l<=0||t.left===0)
+0||u.failure?.code!=="silent")),l=(i.length>=this.most&&(this.id||a.length===1)?c.some(u=>u.came<0)?Math.min(o,r+Ys):0:o)-Q();if(c.length===0||l<=0||t.left===0)
 return this.id||await this.#f(a,t),i.filter(u=>!this.#s(u.status));await t.wait(l,Promise.race(c.map(u=>u.asking)))}}async#f(t,n){let{key:r}=this,o=t.flat();if(r&&
 t.length>1){let i=await Promise.all(o.map(a=>this.request(a,n,"/v1/eras",qc).then(c=>us(r,c)).catch(()=>null)));t=Xe(o.filter((a,c)=>i[c]),a=>a.status?.cluster)}
 let s=t[0]?.length>(t[1]?.length??0)?t[0]:[];for(let i of o)s.includes(i)||(i.failure=new K("the addresses belong to different clusters",{status:412,code:"other\
@@ -964,10 +964,10 @@ at))throw s;return(o.left>0||!n.has(t))&&n.set(t,s),o.left>0&&s instanceof K&&!s
 t&&(this.#t=(this.#t+1)%this.all.length)}#u(t){let n=t.map(o=>o.status?.height??0).sort((o,s)=>s-o)[this.liars]??0,r=({status:o})=>+(!o?.ready||o.height+Js<n);return[
 ...this.all.slice(this.#t),...this.all.slice(0,this.#t)].sort((o,s)=>r(o)-r(s))}get#c(){let[{link:t,status:n,failure:r}]=this.all;return!this.several&&!t.hasChoice?.()&&
 !r&&n!==void 0&&n.cluster===this.id}async tour(t,n,{verdict:r=a=>this.#l(t,a),surveyed:o=!1,heard:s,fallback:i}={}){let a=new Map;for(let c=0,f=-1/0;t.left>0;c++,
-s=void 0){let l=s??(o||c>0||!this.#c?await this.survey(t,f):this.all),u=W();for(let m of this.#u(l)){if(lo(a.get(m))>W()||t.left===0&&!m.failure)continue;let w=await this.#a(
+s=void 0){let l=s??(o||c>0||!this.#c?await this.survey(t,f):this.all),u=Q();for(let m of this.#u(l)){if(lo(a.get(m))>Q()||t.left===0&&!m.failure)continue;let w=await this.#a(
 m,a,()=>n(m,l),t);if(w)return this.#t=this.all.indexOf(m),w.value;this.leave(m)}let h=t.signal?.aborted?void 0:i?.();if(h!==void 0)return h;([...a.values()].some(
-m=>m instanceof K&&m.status===0&&!m.unsent)||l.length===0)&&(f=W());let p=Math.min(...this.all.map(m=>lo(a.get(m))));if(p>=t.deadline||[...a.values()].filter(Qs).
-length>=this.most)break;await t.wait(Math.max(p,u+Pc(c))-W())}throw r(a)}#l(t,n,r=""){if(t.signal?.aborted)return t.signal.reason;let o=Ws(n.values());return o.
+m=>m instanceof K&&m.status===0&&!m.unsent)||l.length===0)&&(f=Q());let p=Math.min(...this.all.map(m=>lo(a.get(m))));if(p>=t.deadline||[...a.values()].filter(Qs).
+length>=this.most)break;await t.wait(Math.max(p,u+Pc(c))-Q())}throw r(a)}#l(t,n,r=""){if(t.signal?.aborted)return t.signal.reason;let o=Ws(n.values());return o.
 length>=Math.min(this.needed,this.all.length)?new it(ir(n),o[0]):[...n.values()].find(s=>s instanceof at)??new Ue(n.size>0||!r?(r&&r+": ")+ir(n):r)}async#h(t,n,{
 size:r,entry:o}){let{rules:s=0,maxValue:i=0}=t.status??{};if(t.follower)throw new K("it is a read-only follower",{status:403,code:"read_only"});if(o&&s<Xs)throw new K(
 `this cluster has no topics, which need protocol version ${Xs}`,{status:501,code:"no_topics"});if(i>0&&r>i)throw new K(`the write is too large: ${r} bytes, and \
@@ -978,20 +978,20 @@ f})),{surveyed:!0,verdict:a=>{let c=[...a.values()].filter(d=>d instanceof K).fi
 l=Ws(f)[0]??Ws(c)[0];if(!s)return t.signal?.aborted?t.signal.reason:new it(ir(a),l??{status:0,code:"unreachable"});let u=r.entry&&c.filter(d=>d.code==="bad_entr\
 y").length>=this.needed;return l&&(this.several?u:!i&&l.status!==410)?new it(ir(a),l):new he(n(),ir(a),l??c[0])}})}async canvass(t,n,r){this.#c||await this.survey(
 t);let o=new Map,s=new Map,i=t.within(1/0),a=()=>this.all.filter(l=>s.has(l)||!Qs(o.get(l))).length>=this.needed,c;if(await Promise.all(this.all.map(async l=>{for(let u=0;i.
-left>0&&a()&&lo(o.get(l))<i.deadline;u++){if(u>0&&await i.wait(Math.max(lo(o.get(l))-W(),Pc(u))),u>0&&await this.survey(i,this.all.every(m=>m.failure)?W():void 0),
+left>0&&a()&&lo(o.get(l))<i.deadline;u++){if(u>0&&await i.wait(Math.max(lo(o.get(l))-Q(),Pc(u))),u>0&&await this.survey(i,this.all.every(m=>m.failure)?Q():void 0),
 i.left===0||s.has(l)&&s.size<this.needed)continue;let h=t.within(1/0),d=this.#a(l,o,()=>n(l,h),h);if(!await i.wait(1/0,d)&&c!==void 0&&!l.straggling)return this.#d(
 l,h,d);h.stop();let p=await d;p&&s.set(l,p.value),p&&s.size>=this.needed&&(c??=r([...s.values()],this.needed)),(c!==void 0||!a())&&i.stop()}})).finally(i.stop),
 c!==void 0)return c;let f=this.needed>this.all.length?`the client knows only ${this.all.length}`:`${s.size} have answered`;throw this.#l(t,o,`${this.needed} nod\
 es must agree, and ${f}`)}#d(t,n,r){t.straggling=!0,n.wait(ah,r).catch(()=>{}).then(()=>{n.stop(),t.straggling=!1})}confirm(t,n,r=JSON.stringify){return this.canvass(
 t,n,(o,s)=>Xe(o,r).find(i=>i.length>=s)).then(o=>o[0])}freshHeight(t){let n=new Map;return this.canvass(t,async(r,o)=>{let{height:s}=(await this.status(r,o,!0)).
 status;return n.has(r)||n.set(r,s),s},(r,o)=>{let s=[...n.values()].sort((i,a)=>i-a)[o-1];return r.filter(i=>i>=s).length>=o?s:void 0})}async confirmedID(t){return await this.
-survey(t),this.id??=await this.confirm(t,async(n,r)=>(await this.status(n,r)).status.cluster)}async confirmedKey(t){let n=this.#r;if(this.key||n&&W()-n.came<2*Zt)
+survey(t),this.id??=await this.confirm(t,async(n,r)=>(await this.status(n,r)).status.cluster)}async confirmedKey(t){let n=this.#r;if(this.key||n&&Q()-n.came<2*Zt)
 return this.key??n?.key;let r=async(s,i)=>It(await this.request(s,i,"/v1/eras",qc),a=>$(a.hex("key",96))),o=await(n?this.confirm(t.within(this.patience(t)),r).catch(
-()=>n.key):this.confirm(t,r));return this.#r={key:o,came:W()},o}};var $c=0xfff000000000,hh=2**36-1,pn=e=>crypto.getRandomValues(new Uint8Array(e));function Kc(e,t){return e[6]=t<<4|e[6]&15,e[8]=128|e[8]&63,$(e.subarray(0,16))}
+()=>n.key):this.confirm(t,r));return this.#r={key:o,came:Q()},o}};var $c=0xfff000000000,hh=2**36-1,pn=e=>crypto.getRandomValues(new Uint8Array(e));function Kc(e,t){return e[6]=t<<4|e[6]&15,e[8]=128|e[8]&63,$(e.subarray(0,16))}
 function ti(e){let t=typeof e=="string"?e.replace(/^"(.*)"$/,"$1"):"";if(!/^[ -~]{1,128}$/.test(t))throw new TypeError("an id has 1 to 128 printable ASCII chara\
 cters");if($t(t))throw new TypeError("the id is a private key");return/^([0-9a-f]{32}|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12})$/i.test(t)?t.replaceAll("-","").
 toLowerCase():Kc(G("abad/key/v1",t),8)}function ei(e,t){let n=f=>f.sort((l,u)=>u-l),r=e.length>2*t,o=n(e.flatMap(({status:f})=>f&&f.rules>=2&&!f.idTime?[f.height+
-f.behind]:[])),s=n(e.map(({status:f,came:l})=>f?.idTime?f.idTime+W()-l:Date.now())),a=o.length>t&&(r||o[0]<=o[t]+Js)?$c+Math.min(o[t],hh):Math.min(r?s[s.length>>
+f.behind]:[])),s=n(e.map(({status:f,came:l})=>f?.idTime?f.idTime+Q()-l:Date.now())),a=o.length>t&&(r||o[0]<=o[t]+Js)?$c+Math.min(o[t],hh):Math.min(r?s[s.length>>
 1]:Date.now(),$c-1),c=pn(16);return c.set(ce(Math.floor(a)).subarray(2)),Kc(c,7)}var ri=16<<20,dh=12<<20,ph=45e3,mh=16384,Mt=({block:e,index:t})=>`${e}.${t}`;function ar(e){let t=Object(e),n=typeof e!="object"?e:t.block===void 0?t.position:Mt(
 t),r=typeof n=="string"||typeof n=="bigint"||Number.isInteger(n),[,o,s=0]=r&&/^(\d{1,15})(?:\.(\d{1,15}))?$/.exec(String(n).trim())||[];if(!o)throw new TypeError(
 'a position is like "12.3", 12, {block: 12, index: 3} or {position: "12.3"}');if(["fresh","follow","signal"].some(i=>i in t))throw new TypeError("a position has\
@@ -999,7 +999,7 @@ t),r=typeof n=="string"||typeof n=="bigint"||Number.isInteger(n),[,o,s=0]=r&&/^(
 1}),po=e=>({block:e.integer("block"),index:e.integer("index"),id:$(e.hex("id",16)),value:e.base64("value"),type:e.string("type"),sealed:e.string("sealed"),text:e.
 any("text")===null?tt:e.base64("text")});function jc(e,t){if(ho(t,e)!==0&&(t.block<=e.block||t.index!==0))throw Bt(`it has ${Mt(t)} in place of ${Mt(e)}`);return Fc(
 t)}async function oi(e,t,n,r,o){return It(await e.request(t,n,`/v1/log?from=${Mt(r)}&records=true${o?"&fresh=true":""}`,ri),s=>{if(!/^\d{1,15}\.\d{1,15}$/.test(
-s.string("next")))throw Bt("next is no position");let i=s.array("values").map(f=>po(new Q(f))),a=ar(s.string("next")),c=a.block>s.integer("height");if(ho(a,i.reduce(
+s.string("next")))throw Bt("next is no position");let i=s.array("values").map(f=>po(new W(f))),a=ar(s.string("next")),c=a.block>s.integer("height");if(ho(a,i.reduce(
 jc,r))<0||ho(a,r)===0&&!c)throw Bt(`the page continues at ${Mt(a)}`);return{entries:i,next:a,end:c}})}function bh(e,t,n,r){let o=n.block>r?n:{block:r+1,index:0};
 return e.canvass(t,async(s,i)=>{let a=await oi(e,s,i,n,!0),c=a.entries.filter(u=>u.block<=r),f=a.next.block>r?o:a.next,l=c.map(u=>JSON.stringify([u.block,u.index,
 u.id,u.type,u.sealed,$(G(u.value)),u.text.length>0&&$(G(u.text))]));return{entries:c,next:f,names:[...l,Mt(f)]}},(s,i)=>{for(let a=0,c=s;;a++){let f=Xe(c,h=>h.names[a])[0],
@@ -1008,7 +1008,7 @@ f}})}async function*Zc(e,{from:t=1,follow:n=!1,fresh:r=!1,signal:o}){let s=ar(t)
 {signal:o})):null;for(let c=n&&!r;!c;){let f=e.call({signal:o}),l=await(a===null?e.tour(f,u=>oi(e,u,f,s,r)):bh(e,f,s,a));yield*l.entries.filter(u=>!u.type),[s,c,
 i]=[l.next,l.end,l.entries.at(-1)??i]}n&&(yield*wh(e,e.call({signal:o,follow:n}),s,i))}async function*yh(e,t,n,r,o){let s=new Nn(n,o);try{await e.open(t,s,`/v1/\
 log/stream?from=${Mt(r)}&records=true`);for await(let{name:i,data:a}of s.events(dh)){if(i==="gap")throw s.failure(410,a);let c=It(a,po);s.renew(),yield c}}finally{
-s.close()}}async function*gh(e,t,n,r,o){for(let s=W()+o;W()<s&&n.left>0;){let{entries:i,next:a,end:c}=await oi(e,t,n,r,!1);yield*i,i.length>0&&(s=W()+o),r=a,c&&
+s.close()}}async function*gh(e,t,n,r,o){for(let s=Q()+o;Q()<s&&n.left>0;){let{entries:i,next:a,end:c}=await oi(e,t,n,r,!1);yield*i,i.length>0&&(s=Q()+o),r=a,c&&
 await n.wait(500)}throw new K("it has nothing new",{code:"silent"})}async function*wh(e,t,n,r){let o=e.several?Zt:ph,s=!1;async function*i(a,c){let f=await e.hold(
 a);try{for await(let l of(f?yh:gh)(e,a,t,c??n,o)){if(c){if(ho(l,c)!==0||l.id!==c.id)throw new K(`its log is not the one that was read up to ${Mt(c)}`,{status:412,
 code:"other_log"});c=void 0;continue}[n,r]=[jc(n,l),{...l}],yield l}throw new K("the stream has ended")}catch(l){if(s=!c&&l instanceof K&&l.code==="silent",!c||
@@ -1017,24 +1017,24 @@ r.value.length>mh?void 0:r);return{node:l,entries:u,first:(await u.next()).value
 K))throw l;e.leave(a)}finally{await c.return(void 0)}}}var mo=24<<20,xh=50,si=e=>new URLSearchParams(Object.entries(e).filter(([,t])=>t).map(([t,n])=>[t,String(n)])),bo=class{#t;#e;#n;#r;#o=null;#s;#i={era:0,height:0};#f=0;#a=!0;#u=0;#c;constructor(t,n,r,o){
 this.#t=t,this.#e=n,this.#n=r,this.#r=o,this.#s=new Ae(null,r)}async*read(t){let n=this.#t,{follow:r,fresh:o,key:s,least:i=0}=this.#r,{signal:a}=t;this.#o=s??(n.
 key||n.several?await n.confirmedKey(t):null),this.#s=new Ae(this.#o,this.#n);let c=await this.#e.begin(t,o);this.#u=Math.max(i,c.least),this.#c=c.heard&&{nodes:c.
-heard,came:W()};for(let f=!1;r||!f;){(r||!this.#a)&&(t=n.call({signal:a,follow:r}));let l=await this.#d(t,f).catch(u=>this.#h(u,a));this.#u=r?0:n.several?i:o?l.
+heard,came:Q()};for(let f=!1;r||!f;){(r||!this.#a)&&(t=n.call({signal:a,follow:r}));let l=await this.#d(t,f).catch(u=>this.#h(u,a));this.#u=r?0:n.several?i:o?l.
 page.height:i,this.#a=!1,yield l,f&&l.page.entries.length===0&&(n.leave(l.node),await t.wait(xh)),f=l.page.end}}#l(t){if(!this.#e.dropped(t,this.#i))return;let n=`\
 a forced restart has dropped entries of the topic "${this.#n.topic}" that may have been read: their numbers are given out again`;throw new it(n,{status:412,code:"\
-other_log"})}async#h(t,n){let r=this.#t;throw this.#i.height>0&&!n?.aborted&&this.#l(In(await r.survey(r.call({signal:n}),W()))),t}#d(t,n){let r=this.#t,o=this.#e,
-s=this.#c&&W()-this.#c.came<Zt?this.#c.nodes:void 0,i;return r.tour(t,async(a,c)=>{r.several&&c!==this.#c?.nodes&&(this.#c={nodes:c,came:W()});let f=In(c);this.#l(
+other_log"})}async#h(t,n){let r=this.#t;throw this.#i.height>0&&!n?.aborted&&this.#l(In(await r.survey(r.call({signal:n}),Q()))),t}#d(t,n){let r=this.#t,o=this.#e,
+s=this.#c&&Q()-this.#c.came<Zt?this.#c.nodes:void 0,i;return r.tour(t,async(a,c)=>{r.several&&c!==this.#c?.nodes&&(this.#c={nodes:c,came:Q()});let f=In(c);this.#l(
 f);let l=Math.max(this.#u,o.height(f)),u=await this.#b(a,t,l,n&&!i),h=ke(u);if(v(!r.id||h.cluster===r.id,"block","the page is of another cluster"),h.height<l||h.
 count<this.#s.count)throw new K("it is behind");let d=await this.#g(a,t,u,h);o.checkEra(f,{era:d,height:h.height});let p=h.entries.findIndex(m=>m.pruned);if(p<0||
 !r.several||h.changes)return this.#m({node:a,document:u,era:d});throw new Ae(this.#o,this.#s.query).check(u),o.saw({era:d,height:h.height}),p>=(i?.values??0)&&(i=
 {node:a,document:u,era:d,values:p}),new K("it has pruned the values of some entries")},{heard:s,fallback:()=>i&&this.#m(i)})}async#b(t,n,r,o){let s=this.#t,i=o?
 await s.hold(t):null,a=i?Zt:0;try{o&&!i&&(r=Math.max(r,await this.#y(t,n)));let c=this.#a&&this.#r.fresh&&!s.several;return await s.request(t,n,this.#p({proof:!!this.#o,
-height:r,fresh:c,wait:a&&a+"ms"}),mo,{wait:a})}finally{i?.()}}async#y(t,n){for(let r=W()+Zt;W()<r&&n.left>0;){await n.wait(500);let{count:o,height:s}=ke(await this.#t.
+height:r,fresh:c,wait:a&&a+"ms"}),mo,{wait:a})}finally{i?.()}}async#y(t,n){for(let r=Q()+Zt;Q()<r&&n.left>0;){await n.wait(500);let{count:o,height:s}=ke(await this.#t.
 request(t,n,this.#p({limit:1}),mo));if(o!==this.#f)return s}return 0}#p(t){let{topic:n,writer:r,changes:o,from:s,since:i,last:a,offset:c}=this.#s.query,{to:f}=this.#r,
 l=f&&!r&&!o&&!i&&Math.min(Math.max(f-(c??(s||1)-1),1),1e3);return`/v1/topics/${n}?${si({writer:r,changes:o,from:s,since:i&&new Date(i).toISOString(),last:a,offset:c,
-limit:l,...t})}`}async#g(t,n,r,{proof:o,offset:s,entries:i,count:a}){if(this.#o)return Number(kt(hn,o,"encoding").head.header.era);let c=new Q(r).integer("era"),
+limit:l,...t})}`}async#g(t,n,r,{proof:o,offset:s,entries:i,count:a}){if(this.#o)return Number(kt(hn,o,"encoding").head.header.era);let c=new W(r).integer("era"),
 f=!this.#r.follow&&s+i.length>=a;if(this.#a?c>0||f:c>0&&c===this.#i.era)return c;let{status:l}=await this.#t.status(t,n);return this.#l([l]),c||l.era}#m({node:t,
 document:n,era:r}){let o=this.#s.check(n),s=o.entries.at(-1);o.signed&&this.#e.saw({era:r,height:o.height});let{height:i}=o;return s&&o.end?i=s.block:!s&&o.count===
 this.#f&&(i=this.#i.height),this.#i={era:r,height:i},this.#f=o.count,{node:t,document:n,page:o}}};var Eh=e=>({name:e.string("name"),count:e.integer("count"),version:e.integer("version"),policy:Es(e.object("policy"))}),Bh=e=>({topics:e.array("topics").map(t=>Eh(
-new Q(t))),more:e.flag("more"),height:e.integer("height")});async function*Gc(e,t,n,{fresh:r,signal:o}){let s=e.call({signal:o}),{heard:i,least:a}=await t.begin(
+new W(t))),more:e.flag("more"),height:e.integer("height")});async function*Gc(e,t,n,{fresh:r,signal:o}){let s=e.call({signal:o}),{heard:i,least:a}=await t.begin(
 s,r);for(let c="",f=!0;f;s=e.call({signal:o})){let l=await e.tour(s,async(u,h)=>{let d=Math.max(a,t.height(In(h))),p=It(await e.request(u,s,`/v1/topics?${si({prefix:n,
 after:c,fresh:r&&!e.several})}`,mo),Bh);if(p.height<d)throw new K("it is behind");if(!p.topics.every(({name:w},b)=>Se(w)&&w.startsWith(n)&&w>(p.topics[b-1]?.name??
 c))||p.more&&p.topics.length===0)throw Bt("the names are not those that come next");return p},{heard:i});[c,f,i]=[l.topics.at(-1)?.name??c,l.more,void 0],yield*l.
@@ -1094,20 +1094,20 @@ topic ${this.name}
 nonce ${i}
 ${o}
 `,n),l=q(Uint8Array.of(255),"abad-entry",c,await r.sign(t,f),f),u=Dt(l),h=$(G(c,f)),d=async(w,b,g)=>{let y=a.patience(b),E=q(JSON.stringify({entries:[u],after:g})),
-k=await a.request(w,b,`/v1/topics?timeout=${y}ms`,_h,{body:E,wait:y,headers:{"Content-Type":"application/json"}}),A=It(k,_=>Rh(new Q(_.array("receipts")[0])));if(A.
+k=await a.request(w,b,`/v1/topics?timeout=${y}ms`,_h,{body:E,wait:y,headers:{"Content-Type":"application/json"}}),A=It(k,_=>Rh(new W(_.array("receipts")[0])));if(A.
 outcome==="pending")throw new K("it is not in a block yet");if(A.topic!==this.name||A.digest!==h||![s,"not_allowed","condition_failed"].includes(A.outcome))throw Bt(
 "the receipt is not one for this entry");return A},p=await a.write(t,()=>i,{size:l.length,entry:!0},async w=>{let b=await d(w,t);return!a.several||!o&&b.outcome===
 s?b:a.confirm(t.within(2*a.patience(t)),(g,y)=>d(g,y,b.block)).catch(g=>{throw a.needed>a.all.length?new he(i,g.message):new K(`its receipt is not confirmed: ${g.
 message}`)})});if(this.#e.wrote(p.block),p.outcome===s)return p;let m=p.outcome==="not_allowed"?"this key is not allowed to write":"the condition failed";throw new it(
 `${m}: the count of the topic "${this.name}" is ${p.count}`,{status:409,code:p.outcome})}async*entries(t={}){j(arguments,1);let n={last:bt(1),offset:bt(0),writer:Nt(
 xo),changes:de},{follow:r,fresh:o,signal:s,...i}=rt(t,{...Wc,...n,follow:de,...Eo});Nh(i);let{to:a,until:c,...f}=i,l=Qc(i),u={follow:r,fresh:o,to:a},h=Date.now();
-for await(let{page:d}of this.#s(this.#t.call({signal:s}),f,u)){for(let p of d.entries)if(l.beyond(p)||(yield p,l.closedBy(p,!!f.changes)))return;if(c&&d.end&&h>
-l.until+Zt)return;h=Date.now()}}async last(t={}){j(arguments,1);let{fresh:n,signal:r}=rt(t,Eo),[o=null]=(await this.#i(this.#t.call({signal:r}),{last:1},n)).entries;
-return o?.pruned?Uh(o,this.name):o}async policy(t={}){j(arguments,1);let{fresh:n,signal:r}=rt(t,Eo);return this.#o(this.#t.call({signal:r}),n)}async#o(t,n,r){let{
-entries:o,offset:s}=await this.#i(t,{changes:!0,...r?{offset:r-1}:{last:1}},n),i=o[0]?.policy;return i?{...i,version:s+1}:null}async prove(t={}){j(arguments,1);
-let{fresh:n,signal:r,...o}=rt(t,{...Wc,...Eo}),{range:s}=Qc(o),i=this.#t,a=await i.confirmedKey(i.call({signal:r})),c=await Bs(s,(f,l)=>this.#s(i.call({signal:r}),
-f,{fresh:n&&!f.changes,key:a,least:l,to:s.to}));return vs(a,c,s),c}#s(t,n,r){return new bo(this.#t,this.#e,{...n,topic:this.name},r).read(t)}async#i(t,n,r){let{
-value:o}=await this.#s(t,n,{fresh:r}).next();return o.page}};var Jc=40<<20,tf=4096,ui=e=>({block:e.integer("block"),index:e.integer("index"),id:$(e.hex("id",16))});function Lh(e){try{return $(Jn(e).id)}catch(t){if(!(t instanceof
+for await(let{page:d}of this.#s(this.#t.call({signal:s}),f,u)){for(let p of d.entries)if(l.beyond(p)||(yield p,l.closedBy(p,!!f.changes)))return;if(c&&d.end&&Math.
+max(Number(d.signed?.time??0),h-Zt)>=l.until)return;h=Date.now()}}async last(t={}){j(arguments,1);let{fresh:n,signal:r}=rt(t,Eo),[o=null]=(await this.#i(this.#t.
+call({signal:r}),{last:1},n)).entries;return o?.pruned?Uh(o,this.name):o}async policy(t={}){j(arguments,1);let{fresh:n,signal:r}=rt(t,Eo);return this.#o(this.#t.
+call({signal:r}),n)}async#o(t,n,r){let{entries:o,offset:s}=await this.#i(t,{changes:!0,...r?{offset:r-1}:{last:1}},n),i=o[0]?.policy;return i?{...i,version:s+1}:
+null}async prove(t={}){j(arguments,1);let{fresh:n,signal:r,...o}=rt(t,{...Wc,...Eo}),{range:s}=Qc(o),i=this.#t,a=await i.confirmedKey(i.call({signal:r})),c=await Bs(
+s,(f,l)=>this.#s(i.call({signal:r}),f,{fresh:n&&!f.changes,key:a,least:l,to:s.to}));return vs(a,c,s),c}#s(t,n,r){return new bo(this.#t,this.#e,{...n,topic:this.
+name},r).read(t)}async#i(t,n,r){let{value:o}=await this.#s(t,n,{fresh:r}).next();return o.page}};var Jc=40<<20,tf=4096,ui=e=>({block:e.integer("block"),index:e.integer("index"),id:$(e.hex("id",16))});function Lh(e){try{return $(Jn(e).id)}catch(t){if(!(t instanceof
 jt))throw t;return}}var ef=e=>typeof e=="object"&&e!==null?{at:Mt(ar(e))}:{id:ti(e)},fr={fresh:de,signal:We},Ch={cluster:e=>e,urls:Nt(e=>{if(!Array.isArray(e))throw new TypeError(
 "urls is an array of addresses");return Array.from(e,Zs)}),key:Nt(Nc),token:Nt(Uc),timeout(e){if(typeof e!="number"||!(e>0))throw new TypeError("timeout is a po\
 sitive number of milliseconds");return e},ca(e){if(e&&!/-----BEGIN [A-Z0-9 ]*CERTIFICATE-----/.test(Jt(e,"ca")))throw new TypeError("ca has no certificate in PE\
@@ -1128,11 +1128,11 @@ throw d}})}async#n(t,n,r,o){let s;try{s=It(await this.#r(t,n,`/v1/values/${r}`,t
 r?"unsure":Z(i.value,o)?{...s,id:r}:"other"}catch(i){return!s&&or(i)?"absent":"unsure"}}#r(t,n,r,o){return this.#t.request(t,n,r+"?fresh=true",o).catch(s=>{if(!Ye(
 s,400))throw s;return this.#t.request(t,n,r,o)})}async get(t,n={}){j(arguments,2);let{fresh:r,signal:o}=rt(n,fr);return(await this.#o(ef(t),this.key,this.#t.call(
 {signal:o}),r))?.entry??null}async prove(t,n={}){j(arguments,2);let{fresh:r,signal:o}=rt(n,fr),s=ef(t),i=this.#t.call({signal:o});return(await this.#o(s,await this.#t.
-confirmedKey(i),i,r))?.document??null}#o({at:t,id:n},r,o,s){let i=this.#t,a=t?`/v1/log/${t}/proof`:`/v1/values/${n}/proof`,c=u=>u.then(h=>{let d=r?Hs(r,h):It(h,
-p=>({...ui(p),value:p.base64("value")}));return v(t?Mt(d)===t:d.id===n,"value","the proof is of another value"),v(!t||!("indexProved"in d)||d.indexProved,"index",
-"only the block is proved, and not the index"),{document:h,entry:d}},h=>or(h)?null:Promise.reject(h)),f=(u,h)=>c(i.request(u,h,a+(s?"?fresh=true":""),Jc));if(s&&
-!r)return i.confirm(o,f,u=>u?Mt(u.entry)+$(G(u.entry.id,u.entry.value)):"");let l=new Set;return i.tour(o,async u=>{let h=await f(u,o)??(s||!i.several?null:await c(
-this.#r(u,o,a,Jc)));if(h||l.add(u).size>=i.needed)return h;throw new K(`it does not have the value, which ${i.needed} nodes must confirm`,{passing:!1})})}async*log(t={}){
+confirmedKey(i),i,r))?.document??null}#o({at:t,id:n},r,o,s){let i=this.#t,a=t?`/v1/log/${t}/proof`:`/v1/values/${n}/proof`,c=u=>u.then(h=>{new W(h);let d=r?Hs(r,
+h):It(h,p=>({...ui(p),value:p.base64("value")}));return v(t?Mt(d)===t:d.id===n,"value","the proof is of another value"),v(!t||!("indexProved"in d)||d.indexProved,
+"index","only the block is proved, and not the index"),{document:h,entry:d}},h=>or(h)?null:Promise.reject(h)),f=(u,h)=>c(i.request(u,h,a+(s?"?fresh=true":""),Jc));
+if(s&&!r)return i.confirm(o,f,u=>u?Mt(u.entry)+$(G(u.entry.id,u.entry.value)):"");let l=new Set;return i.tour(o,async u=>{let h=await f(u,o)??(s||!i.several?null:
+await c(this.#r(u,o,a,Jc)));if(h||l.add(u).size>=i.needed)return h;throw new K(`it does not have the value, which ${i.needed} nodes must confirm`,{passing:!1})})}async*log(t={}){
 j(arguments,1),yield*Zc(this.#t,rt(t,{from:ar,follow:de,...fr}))}topic(t){return j(arguments,1),new Bo(this.#t,this.#e,t)}async*topics(t="",n={}){if(j(arguments,
 2),typeof t!="string"||!(Se(t)||Se(t+"a")))throw new TypeError("the prefix is not the beginning of a topic's name");yield*Gc(this.#t,this.#e,t,rt(n,fr))}};var Mh="0.4.1";export{hi as Client,at as ProofError,it as Refused,jt as Shut,go as Signer,Ae as TopicChecker,Ue as Unavailable,he as Unknown,Bs as assembleTopic,Qt as bls12_381,
 Hu as certifies,cs as encodePairing,Zl as fingerprint,$u as lockOf,Pu as openEnvelope,Du as openValue,Nr as randomScalar,Ul as ristretto255,qu as sealTo,Mu as sealValue,

@@ -277,6 +277,11 @@ test("an old node of another cluster gets no write", async (t) => {
   assert.equal(writes, 0);
 });
 
+test("a node's proof is an object", async (t) => {
+  const quoting = await proxied(t, (request, response, forward) => forward(request.url.endsWith("/proof") ? edited(response, JSON.stringify) : undefined), { cluster });
+  await assert.rejects(quoting.prove(await client.submit("x")), { name: "ProofError", step: "encoding" });
+});
+
 test("a range is proved", async () => {
   const topic = topicOf("proved"), { key } = new Client({ cluster });
   for (const value of ["a", "b", "c"]) await topic.append(value, signer);

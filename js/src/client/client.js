@@ -5,6 +5,7 @@ import { trustedKey } from "../bls.js";
 import { hash, same, toHex } from "../bytes.js";
 import { isName } from "../entry.js";
 import { need } from "../error.js";
+import { Members } from "../members.js";
 import { parseValue, Shut } from "../seal.js";
 import { textOf } from "../text.js";
 import { verifyValue } from "../value.js";
@@ -37,7 +38,7 @@ const maxProof = 40 << 20, maxReceipt = 4 << 10;
  * @property {string | Uint8Array} [ca] further certificates to trust, in PEM; only in Node.js
  */
 
-/** @type {(m: import("../members.js").Members) => Receipt} */
+/** @type {(m: Members) => Receipt} */
 const decodeReceipt = (m) => ({ block: m.integer("block"), index: m.integer("index"), id: toHex(m.hex("id", 16)) });
 
 /** @param {Uint8Array} value counts under no other id than this, if it is sealed */
@@ -235,6 +236,7 @@ export class Client {
 
     /** @param {Promise<unknown>} answer */
     const check = (answer) => answer.then((document) => {
+      new Members(document); // verifyValue would take a string for a saved proof
       const entry = key ? verifyValue(key, document) : decoded(document, (m) => ({ ...decodeReceipt(m), value: m.base64("value") }));
       need(at ? textOfPosition(entry) === at : entry.id === id, "value", "the proof is of another value");
       need(!at || !("indexProved" in entry) || entry.indexProved, "index", "only the block is proved, and not the index");

@@ -221,7 +221,7 @@ export class Topic {
         if (bounds.closedBy(entry, Boolean(query.changes))) return;
       }
       // A quiet topic has no entry that ends the range. A turn is enough for the last block before its end to arrive.
-      if (until && page.end && asked > bounds.until + turn) return;
+      if (until && page.end && Math.max(Number(page.signed?.time ?? 0), asked - turn) >= bounds.until) return;
       asked = Date.now();
     }
   }
