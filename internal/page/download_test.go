@@ -71,7 +71,7 @@ func TestDatesAndDownloads(t *testing.T) {
 	}
 
 	p := browser.Open(t, c.URLs[0]+"/#/topics/firm/audit")
-	p.Zone("America/New_York") // its abbreviation is one that only its own machines know
+	p.Zone("Europe/Berlin") // its abbreviation is one that only its own machines know
 	if proved, values := downloaded(t, p, "firm_audit.proof.jsonl", c, proof.Range{}); !proved.Complete || len(values) != number {
 		t.Errorf("the file has %d of %d entries; complete: %v", len(values), number, proved.Complete)
 	}
@@ -82,7 +82,7 @@ func TestDatesAndDownloads(t *testing.T) {
 	p.Click(".dates button")
 	shows(t, p, values, downFrom("invoice %d", 28, 9)...)
 	shows(t, p, newer)
-	if got := p.Eval(`document.querySelector("#found time").textContent`); !strings.HasPrefix(got, date(2)) || !strings.Contains(got, " GMT-") {
+	if got := p.Eval(`document.querySelector("#found time").textContent`); !strings.HasPrefix(got, date(2)) || !strings.Contains(got, " GMT+") {
 		t.Errorf("an entry of %s has the time %s", date(2), got)
 	}
 	p.Click("#prove")
