@@ -95,6 +95,9 @@ func (r *rig) hasRegistered(names int) {
 		if got := valuesOf(page); err != nil || !slices.Equal(got, []string{fmt.Sprint("value ", i)}) {
 			r.t.Fatalf("name %d has %q: %v", i, got, err)
 		}
+		if e := page.Entries[0]; e.Signature != r.entry(page.Topic, string(e.Value)).Armor() {
+			r.t.Fatalf("name %d has another signature", i)
+		}
 	}
 }
 
@@ -301,7 +304,7 @@ func TestDamagedValuesAreFetchedAgain(t *testing.T) {
 	changeFile := func(r *rig, pattern string) {
 		paths, _ := filepath.Glob(filepath.Join(r.path(valuesDir), pattern))
 		data, err := os.ReadFile(paths[len(paths)-1])
-		data[len(data)/3] ^= 1
+		data[100] ^= 1
 		must(r.t, err, os.WriteFile(paths[len(paths)-1], data, 0o600))
 	}
 	inTable := func(r *rig) { r.start(); r.stop() } // an open moves LevelDB's journal into a table
@@ -313,8 +316,10 @@ func TestDamagedValuesAreFetchedAgain(t *testing.T) {
 			r.edit(valuesDir, sweptKey, deleted)
 			r.start()
 			rest()
-			r.grow(r.entry("later", string(make([]byte, 40<<10)))) // LevelDB would go on with this write
-			r.pruneAll()
+			for _, size := range []int{topic.MaxCurrent, 1} { // LevelDB would go on with the last write
+				r.grow(r.entry("later", string(make([]byte, size))))
+				r.pruneAll()
+			}
 			r.stop()
 			changeFile(r, "*.log")
 		},
@@ -354,8 +359,11 @@ func TestValuesOfABackupAreChecked(t *testing.T) {
 	testnet.Bubble(t, func(t *testing.T) {
 		whole, r := pair(t, MaxWanted+1)
 		must(t, whole.exportValues(func(m store.Meta) error {
-			return r.config.Store.SetMeta(m.Name, bytes.Replace(m.Data, []byte("value 10"), []byte("value 99"), 1))
+			forged := bytes.Replace(m.Data, []byte("value 10"), []byte("value 99"), 1)
+			return errors.Join(r.config.Store.SetMeta(m.Name, forged), whole.config.Store.SetMeta(m.Name, forged))
 		}))
+		whole.restart(func() {})
+		whole.shows("names/10", "value 10")
 		r.start()
 		rest()
 		r.hasRegistered(10)
