@@ -153,13 +153,18 @@ func (c *Client) spread(ctx context.Context, j job) error {
 	}
 	asked, denials := 0, 0
 	var denial error
-	err := g.tour(ctx, job{need: j.need, skip: j.skip, stuck: j.stuck, hasty: j.hasty, ask: func(ctx context.Context, node *Client) error {
+	each := job{need: j.need, skip: j.skip, stuck: j.stuck, hasty: j.hasty, ask: func(ctx context.Context, node *Client) error {
 		err := j.ask(ctx, node)
 		if asked++; j.need != writing && isDenial(err) {
 			denial, denials = err, denials+1
 		}
 		return err
-	}})
+	}}
+	var left time.Duration
+	if len(c.whole().each) == 1 && j.need != writing && !j.retried && !j.hasty { // there is no other hope, and nobody else retries
+		left = patience(ctx, proxyPatience)
+	}
+	err := outwaitProxy(ctx, left, func() error { return g.tour(ctx, each) })
 	switch {
 	case denials > 0 && denials == asked && ctx.Err() == nil: // how far it counts is for the caller to say, as with any node
 		return denial

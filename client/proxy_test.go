@@ -56,6 +56,27 @@ func TestReadsWaitForABusyProxy(t *testing.T) {
 	}
 }
 
+// The name of a proxy usually has an address for IPv4 and one for IPv6.
+func TestReadsWaitForABusyProxyWithTwoAddresses(t *testing.T) {
+	for busy, passes := range map[time.Duration]bool{2 * time.Second: true, time.Hour: false} {
+		synctest.Test(t, func(t *testing.T) {
+			node, began := nodeWith(apitest.New()), time.Now()
+			proxy := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+				if time.Since(began) < busy {
+					saying(503, "<html>")(w, r)
+				} else {
+					node.ServeHTTP(w, r)
+				}
+			})
+			c, _ := naming(t, client.Config{}, proxy, proxy)
+			_, err := c.Status(t.Context())
+			if (err == nil) != passes || err != nil && !strings.Contains(err.Error(), "a proxy at") || time.Since(began) > 15*time.Second {
+				t.Errorf("busy for %v: %v after %v", busy, err, time.Since(began))
+			}
+		})
+	}
+}
+
 func TestAProxyWithoutTLS13IsNamed(t *testing.T) {
 	proxy := httptest.NewUnstartedServer(http.NotFoundHandler())
 	proxy.TLS, proxy.Config.ErrorLog = &tls.Config{MaxVersion: tls.VersionTLS12}, log.New(io.Discard, "", 0)

@@ -39,20 +39,31 @@ const proxyPatience = 4 * time.Second
 
 // roundTrip sends a request. The answer has this type; "" for any. The error is that of ctx, an
 // [*Error], [ErrUnreachable] or [ErrProtocol]. It repeats a read that a busy proxy refuses. Writes have their own retries.
-func (c *Client) roundTrip(ctx context.Context, via *http.Client, req *http.Request, kind string) (*http.Response, error) {
+func (c *Client) roundTrip(ctx context.Context, via *http.Client, req *http.Request, kind string) (resp *http.Response, err error) {
 	left := patience(req.Context(), proxyPatience)
-	if len(c.whole().each) > 1 || c.at != nil {
+	if req.Method != http.MethodGet {
+		left = 0
+	} else if len(c.whole().each) > 1 || c.at != nil {
 		left = minPause // the next address is a better hope
 	}
+	err = outwaitProxy(req.Context(), left, func() error {
+		resp, err = c.attempt(ctx, via, req, kind)
+		return err
+	})
+	return resp, err
+}
+
+// outwaitProxy repeats try while a busy proxy refuses it, with pauses of so much in all.
+func outwaitProxy(ctx context.Context, left time.Duration, try func() error) error {
 	for pause := minPause; ; pause *= 2 {
-		resp, err := c.attempt(ctx, via, req, kind)
+		err := try()
 		refused, is := errors.AsType[*Error](err)
-		if !is || !busyProxy(refused) || req.Method != http.MethodGet {
-			return resp, err
+		if !is || !busyProxy(refused) {
+			return err
 		}
 		pause = max(pause, refused.RetryAfter)
-		if left -= pause; left < 0 || sleepJittered(req.Context(), pause) != nil {
-			return nil, err
+		if left -= pause; left < 0 || sleepJittered(ctx, pause) != nil {
+			return err
 		}
 	}
 }
