@@ -23,7 +23,7 @@ var ErrTopicsUnavailable = topics.ErrUnavailable
 // the entry's Nonce yourself, and use the same one each time.
 func (n *Node) Append(ctx context.Context, signer crypto.Signer, e topic.Entry) (api.TopicReceipt, error) {
 	e.Cluster = cmp.Or(e.Cluster, n.node.Cluster())
-	signed, err := topic.Sign(signer, e)
+	signed, err := topic.SignContext(ctx, signer, e)
 	if err != nil {
 		return api.TopicReceipt{}, err
 	}

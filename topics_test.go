@@ -1,6 +1,8 @@
 package abad_test
 
 import (
+	"context"
+	"crypto"
 	"crypto/ed25519"
 	"errors"
 	"io"
@@ -11,6 +13,19 @@ import (
 	"abad/internal/testnet"
 	"abad/topic"
 )
+
+// stuckSigner is an SSH agent that waits for a confirmation.
+type stuckSigner struct {
+	crypto.Signer
+	asked func()
+	done  <-chan struct{}
+}
+
+func (s stuckSigner) Sign(io.Reader, []byte, crypto.SignerOpts) ([]byte, error) {
+	s.asked()
+	<-s.done
+	return nil, io.EOF
+}
 
 func TestTopics(t *testing.T) {
 	homes, err := abad.NewCluster(t.TempDir(), 1)
@@ -30,6 +45,11 @@ func TestTopics(t *testing.T) {
 	}
 	if r, err := n.Append(ctx, signer, claim); !errors.Is(err, topic.ErrConditionFailed) || r.Count != 1 {
 		t.Fatal(r, err)
+	}
+	brief, cancel := context.WithCancel(ctx)
+	defer cancel()
+	if _, err := n.Append(brief, stuckSigner{signer, cancel, ctx.Done()}, claim); !errors.Is(err, context.Canceled) {
+		t.Fatal(err)
 	}
 	if list, err := n.Topics(ctx, "names/", ""); err != nil || len(list.Topics) != 1 || list.Topics[0].Count != 1 {
 		t.Fatal(list, err)

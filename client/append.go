@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"context"
 	"crypto"
-	"crypto/ed25519"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -64,25 +63,7 @@ func (c *Client) Sign(ctx context.Context, signer crypto.Signer, e topic.Entry) 
 			return nil, err
 		}
 	}
-	if _, inMemory := signer.(ed25519.PrivateKey); inMemory {
-		return topic.Sign(signer, e)
-	}
-	// A crypto.Signer takes no context, and an agent or a hardware key can wait forever.
-	type result struct {
-		signed *topic.Signed
-		err    error
-	}
-	done := make(chan result, 1)
-	go func() {
-		signed, err := topic.Sign(signer, e)
-		done <- result{signed, err}
-	}()
-	select {
-	case r := <-done:
-		return r.signed, r.err
-	case <-ctx.Done():
-		return nil, fmt.Errorf("the signer has not answered: %w", context.Cause(ctx))
-	}
+	return topic.SignContext(ctx, signer, e)
 }
 
 // clusterID asks only once. With several nodes it takes the word of f+1, or one could have entries signed for another cluster.

@@ -15,7 +15,6 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"abad/client"
-	"abad/internal/pace"
 	"abad/internal/text"
 	"abad/topic"
 	"abad/topic/sshkey"
@@ -82,21 +81,15 @@ func signEntry(ctx context.Context, node *client.Client, signer crypto.Signer, e
 		return node.Sign(ctx, signer, e)
 	}
 	agent := &watchedSigner{Signer: signer}
-	var signed *topic.Signed
-	err := pace.Within(ctx.Done(), 0, func() (err error) { signed, err = node.Sign(ctx, agent, e); return err })
-	switch {
-	case err == nil:
-		return signed, nil
-	case ctx.Err() != nil && agent.busy.Load():
+	signed, err := node.Sign(ctx, agent, e)
+	if err != nil && ctx.Err() != nil && agent.busy.Load() {
 		cause := context.Cause(ctx)
 		if limit, is := cause.(undecided); is { // there is nothing to decide yet
 			cause = timedOut(limit)
 		}
 		err = fmt.Errorf("%w: %w", sshkey.ErrAgentSilent, cause)
-	case errors.Is(err, pace.ErrStuck):
-		err = context.Cause(ctx)
 	}
-	return nil, explainAgent(err)
+	return signed, explainAgent(err)
 }
 
 // watchedSigner knows whether it is signing.

@@ -1,0 +1,31 @@
+package topic
+
+import (
+	"context"
+	"crypto"
+	"crypto/ed25519"
+	"fmt"
+)
+
+// SignContext is like [Sign], but stops waiting for the signer when ctx ends.
+func SignContext(ctx context.Context, signer crypto.Signer, e Entry) (*Signed, error) {
+	if _, inMemory := signer.(ed25519.PrivateKey); inMemory {
+		return Sign(signer, e)
+	}
+	// A crypto.Signer takes no context, and an agent or a hardware key can wait forever.
+	type result struct {
+		signed *Signed
+		err    error
+	}
+	done := make(chan result, 1)
+	go func() {
+		signed, err := Sign(signer, e)
+		done <- result{signed, err}
+	}()
+	select {
+	case r := <-done:
+		return r.signed, r.err
+	case <-ctx.Done():
+		return nil, fmt.Errorf("the signer has not answered: %w", context.Cause(ctx))
+	}
+}
