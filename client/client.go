@@ -147,6 +147,9 @@ func New(conf Config) (*Client, error) {
 		if shown := text.Hide(url, conf.Token); shown != url { // it would be in each error, and go to a name server
 			return nil, fmt.Errorf("api url %q: must not contain a token", text.HideInURL(shown))
 		}
+		if text.MayBePrivateKey(url) {
+			return nil, errors.New("api url: it looks like a private key, not like an address")
+		}
 		base, err := parseURL(text.Trim(url))
 		if err != nil {
 			return nil, err
@@ -300,6 +303,9 @@ var errToken = errors.New("client config: Token contains a character that is inv
 func (c Config) checkToken(base string) error {
 	if c.Token == "" {
 		return nil
+	}
+	if text.IsPrivateKey(c.Token) {
+		return errors.New("client config: Token is a private key, which must not be sent to a node")
 	}
 	for _, b := range []byte(c.Token) {
 		if b <= ' ' || b > '~' {

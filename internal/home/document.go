@@ -114,7 +114,7 @@ func decode(file string, data []byte, into any) *document {
 	}
 	meta, err := toml.Decode(d.text, into)
 	if at, ok := errors.AsType[toml.ParseError](err); ok {
-		d.err = fmt.Errorf("%s:%d: %.60q: %s%s", file, at.Position.Line, at.LastKey, at.Message, d.whyNotTOML(at.Position.Line))
+		d.err = fmt.Errorf("%s:%d: %.60q: %s%s", file, at.Position.Line, text.HideKey(at.LastKey), at.Message, d.whyNotTOML(at.Position.Line))
 	} else if err != nil { // the wrong type; if many tables have the key, the line is that of the last one
 		_, what, _ := strings.Cut(err.Error(), "last key ")
 		key, why, _ := strings.Cut(what, "): ")

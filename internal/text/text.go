@@ -114,6 +114,8 @@ func Open(name string) (*os.File, error) {
 		if failed, is := errors.AsType[*fs.PathError](err); is && MayBePrivateKey(name) {
 			failed.Path = Redacted
 			return nil, fmt.Errorf("the name of the file looks like a private key itself: %w", failed)
+		} else if is {
+			failed.Path = Redact(name) // as when a token and a path are swapped
 		}
 		return file, err
 	}
