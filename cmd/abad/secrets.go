@@ -33,7 +33,9 @@ func withholdKeys(args []string) {
 		}
 	}
 	for i, word := range given {
-		text.Withhold(word)
+		if _, err := os.Lstat(word); err != nil { // a hash or a path can look like a key
+			text.Withhold(word)
+		}
 		if i < maxSecretFiles {
 			text.Withhold(smallFile(word))
 		}

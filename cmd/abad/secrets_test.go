@@ -14,6 +14,7 @@ import (
 	"github.com/urfave/cli/v2"
 	"golang.org/x/crypto/ssh"
 
+	"abad/internal/text"
 	"abad/internal/tier"
 )
 
@@ -104,4 +105,15 @@ func TestAPrivateKeyIsNoFlag(t *testing.T) {
 	refused(t, "ABAD_SIGN is a private key", "submit", "--topic", "t", "x")
 	t.Setenv("ABAD_TOKEN", key)
 	refused(t, "ABAD_TOKEN is a private key", "log")
+}
+
+func TestAFileIsNoKey(t *testing.T) {
+	t.Chdir(t.TempDir())
+	name := strings.Repeat("5f3a", 16) // as in a store that names files by their hashes
+	if err := os.WriteFile(name, nil, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if withholdKeys([]string{"abad", "verify", "--proof", name}); text.Conceal(name) != name {
+		t.Error("errors cannot name the file")
+	}
 }
