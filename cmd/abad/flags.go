@@ -72,8 +72,19 @@ func (f givenFlag) repeatable() bool {
 	return is && slice.IsSliceFlag()
 }
 
-// mayBeEmpty are the flags whose empty value overrides a variable. If that is a mistake, the connection fails.
-var mayBeEmpty = []string{"token", "ca"}
+// noneIfEmpty are the flags for which scripts pass an empty value to mean none. If that is a mistake, it shows.
+var noneIfEmpty = strings.Fields("token ca names name api-address host policy trace svg png json out plots only results doc profile matrix loss moving")
+
+// mayBeEmpty reports whether an empty value can be meant. Otherwise it may drop a check, or send a value to another cluster.
+func (f givenFlag) mayBeEmpty(all []givenFlag) bool {
+	switch name := f.meaning(); {
+	case slices.Contains(noneIfEmpty, name), f.value == "" && hasVariable(f.Flag): // it overrides that
+		return true
+	case name == "cluster", name == "home":
+		return slices.ContainsFunc(all, func(other givenFlag) bool { return other.meaning() == "api" })
+	}
+	return false
+}
 
 // checkFlags refuses flags that contradict themselves or have lost their value, and warns of those that have no effect.
 func checkFlags(app *cli.App, args []string) error {
@@ -90,7 +101,7 @@ func checkFlags(app *cli.App, args []string) error {
 		earlier, twice := first[f.meaning()]
 		next, _, _ := strings.Cut(strings.TrimPrefix(f.value, "--"), "=")
 		switch {
-		case text.Trim(f.value) == "" && !slices.Contains(mayBeEmpty, f.name):
+		case text.Trim(f.value) == "" && !f.mayBeEmpty(flags):
 			return hintf(usagef("%s: the value is empty", dashed(f.name)), "%s", flagHelp(command, f.name))
 		case f.apart && strings.HasPrefix(f.value, "--") && findFlag(command, next) != nil: // as after an empty variable without quotes
 			return hintf(usagef("%s needs a value, but the flag --%s follows it", dashed(f.name), next), "if that is the value, write %s=--%s", dashed(f.name), next)
@@ -140,10 +151,8 @@ var ignoredFlags = []struct{ command, flags, with, without string }{
 }
 
 func warnOfIgnored(out io.Writer, path string, command *cli.Command, given map[string]givenFlag) {
-	typed := func(name string) bool { f, is := given[name]; return is && f.value != "false" }
-	inEffect := func(name string) bool {
-		return typed(name) || slices.ContainsFunc(variablesOf(findFlag(command, name)), func(v string) bool { return os.Getenv(v) != "" })
-	}
+	typed := func(name string) bool { f, is := given[name]; return is && f.value != "false" && f.value != "" }
+	inEffect := func(name string) bool { return typed(name) || hasVariable(findFlag(command, name)) }
 	for _, rule := range ignoredFlags {
 		with, without, mode := strings.Fields(rule.with), strings.Fields(rule.without), ""
 		if rule.command != path {
@@ -161,6 +170,11 @@ func warnOfIgnored(out io.Writer, path string, command *cli.Command, given map[s
 			}
 		}
 	}
+}
+
+// hasVariable reports whether the environment has a value for a flag.
+func hasVariable(f cli.Flag) bool {
+	return slices.ContainsFunc(variablesOf(f), func(name string) bool { return os.Getenv(name) != "" })
 }
 
 // variablesOf returns the environment variables of a flag, which can be nil.

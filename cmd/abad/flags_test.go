@@ -3,6 +3,7 @@ package main
 import (
 	"bytes"
 	"io"
+	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -45,7 +46,7 @@ func TestNoFlagIsDropped(t *testing.T) {
 			if err := check(flag+"=1", flag+"=1"); err != nil {
 				t.Errorf("abad %s with one value twice: %v", line, err)
 			}
-			if err := check(flag + "="); (err == nil) != (flag == "--token" || flag == "--ca") {
+			if err := check(flag + "="); (err == nil) != slices.Contains(noneIfEmpty, f.Names()[0]) {
 				t.Errorf("abad %s without a value: %v", line, err)
 			}
 		}
@@ -64,6 +65,20 @@ func TestNoFlagIsDropped(t *testing.T) {
 	if err := checkFlags(app, strings.Fields("abad submit --json --json=true --id=--json -- --id a --id b")); err != nil {
 		t.Error(err)
 	}
+}
+
+// Release 0.4.0 took these for "none", and did what was meant.
+func TestEmptyFlagsOfReleasedScripts(t *testing.T) {
+	topicNode(t, nil)
+	succeed(t, "init --dir c --nodes 1 --names=")
+	succeed(t, "identity --home h --address 127.0.0.1:1 --name= --api-address=")
+	succeed(t, "log --cluster= --home= --token= --ca= --api "+os.Getenv("ABAD_API"))
+	refused(t, "--home: the value is empty", "submit", "--home=", "x") // it would go to another node
+	refused(t, "--key: the value is empty", "get", "--key=", "x")
+	t.Setenv("ABAD_KEY", "missing.toml")
+	t.Setenv("ABAD_CLUSTER", "missing.toml")
+	succeed(t, "topic list --cluster=")
+	succeed(t, "topic create t --key= --cluster=")
 }
 
 func TestNoArgumentIsDropped(t *testing.T) {
