@@ -37,7 +37,9 @@ func Assemble(name string, r Range, read func(api.TopicQuery) iter.Seq2[api.Topi
 				if err == nil && !changes {
 					head, err = p.Head.Header, b.endedBy(page.Count, p.Head.Header.Time)
 				} else if err == nil {
-					err = inStep(head, p.Head.Header)
+					if err = inStep(head, p.Head.Header); err != nil {
+						err = fmt.Errorf("%w: try again", err)
+					}
 				}
 				last := slices.IndexFunc(page.Entries, func(e api.TopicEntry) bool { return b.closedBy(e, changes) })
 				if err == nil && last >= 0 {

@@ -28,7 +28,7 @@ func TestVectorsAndChangesInPython(t *testing.T) {
 	}
 	values, topics := unopened(readVectors(t)), frozenTopics(t)
 	vectors := slices.Concat(values, topics, unopened(readFrozen(t, "testdata/headers.json", headersDigest)))
-	vectors = slices.Concat(vectors, frozenRanges(t), otherRanges(t, 200), savedProofs(t))
+	vectors = slices.Concat(vectors, rangeVectors(t), otherRanges(t, 200), savedProofs(t))
 
 	seed := tier.Seed(t, 1)
 	changerOf := func(all []vector) changer {

@@ -2,6 +2,7 @@ package proof
 
 import (
 	"bytes"
+	"encoding/binary"
 	"encoding/json"
 	"errors"
 	"math/rand/v2"
@@ -10,13 +11,39 @@ import (
 	"time"
 
 	"abad/api"
+	"abad/bft"
 	"abad/coin"
 	"abad/internal/tier"
+	"abad/internal/topictree"
 )
 
 const rangesDigest = "5c1d832e1890f5e4c5e02022128e4a36143940b3c3b07d8a10e1e54dcecf5e09"
 
 func frozenRanges(t testing.TB) []vector { return readFrozen(t, "testdata/ranges.json", rangesDigest) }
+
+func rangeVectors(t testing.TB) []vector { return append(frozenRanges(t), splicedHistories()) }
+
+// splicedHistories takes the record before a range from a history that a forced restart has dropped. That hides the
+// first entry of the new one.
+func splicedHistories() vector {
+	key, sign := newSigner()
+	pageOf := func(times ...uint64) json.RawMessage { // after the first entry
+		page := api.TopicPage{Topic: "a", Count: uint64(len(times)), Offset: 1}
+		var list topictree.Frontier
+		for i, at := range times {
+			page.Entries = append(page.Entries, api.TopicEntry{Number: uint64(i + 1), Block: at, Time: at, Pruned: true})
+			list.Append(topictree.Leaf(topictree.RecordOf("a", page.Entries[i]).Encode()), nil)
+		}
+		id, root := topictree.Entries("a"), list.Root()
+		bucket := slices.Concat([]byte{0}, id[:], binary.BigEndian.AppendUint64(nil, page.Count), root[:])
+		p := TopicProof{Head: TopicHead{Root: bft.Sum(bucket)}, Nodes: [][]byte{bucket}, Before: topictree.RecordOf("a", page.Entries[0]).Encode()}
+		p.Head.Certificate = sign(p.Head.Message())
+		page.Entries, page.Proof = page.Entries[1:], p.Encode()
+		return must(json.Marshal(page))
+	}
+	document := audit{Range{Since: fromMillis(10)}, []json.RawMessage{pageOf(5), pageOf(20, 30)}}
+	return vector{"an empty page of another history comes first", "range", key.String(), must(json.Marshal(document)), verdict{Step: StepComplete}}
+}
 
 // audit is the document of a vector of the kind "range".
 type audit struct {
@@ -114,7 +141,7 @@ func savedProofs(t *testing.T) (vectors []vector) {
 }
 
 func TestRangeVectors(t *testing.T) {
-	for _, v := range frozenRanges(t) {
+	for _, v := range rangeVectors(t) {
 		if got := v.judge(); got.String() != v.verdict.String() {
 			t.Errorf("%s: %v, want %v", v.Name, got, v.verdict)
 		}
@@ -123,7 +150,7 @@ func TestRangeVectors(t *testing.T) {
 
 func TestRangeVectorsInJavaScript(t *testing.T) {
 	tier.Slow(t)
-	vectors := slices.Concat(frozenRanges(t), otherRanges(t, 200), savedProofs(t))
+	vectors := slices.Concat(rangeVectors(t), otherRanges(t, 200), savedProofs(t))
 	verdicts, _ := inJavaScript(t, vectors)()
 	for i, v := range vectors {
 		if verdicts[i].String() != v.verdict.String() {

@@ -122,16 +122,19 @@ func (a *topicAudit) take(page api.TopicPage, soFar proof.ProvedTopic) error {
 	return a.print(page.Entries...)
 }
 
-// printChanges shows the history as abad topic show does.
+// printChanges shows the history as abad topic show does. The first version goes without saying if its maker owns it.
 func (a *topicAudit) printChanges(page api.TopicPage, soFar proof.ProvedTopic) {
 	for i, e := range page.Entries {
 		if e.Block > soFar.Header.Epoch {
 			return
 		}
-		before := cmp.Or(a.policy, soFar.InitialPolicy, new(topic.Policy))
-		fmt.Fprintf(a.App.ErrWriter, "version %d at %s, count %d, by %s\n%s",
-			page.Offset+uint64(i)+1, blockTime(e.Time), e.Number, a.names.label(e.Writer), differences(before, e.Policy, a.names))
-		if a.policy = e.Policy; e.Policy.Owner != e.Writer { // only the owner, or whoever creates the topic, can sign a change
+		version, before := page.Offset+uint64(i)+1, cmp.Or(a.policy, soFar.InitialPolicy, new(topic.Policy))
+		handedOver := e.Policy.Owner != e.Writer // only the owner, or whoever creates the topic, can sign a change
+		if a.policy = e.Policy; version > 1 || handedOver {
+			fmt.Fprintf(a.App.ErrWriter, "version %d at %s, count %d, by %s\n%s",
+				version, blockTime(e.Time), e.Number, a.names.label(e.Writer), differences(before, e.Policy, a.names))
+		}
+		if handedOver {
 			a.firstOwner = cmp.Or(a.firstOwner, &e.Writer)
 			a.ownerChanges++
 		}
