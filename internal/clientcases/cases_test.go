@@ -42,6 +42,9 @@ var cases = map[string]func(*testing.T, *cluster, *driver){
 	"oversized":        oversized,
 	"cluster.toml":     clusterFile,
 	"registry in docs": registry,
+	"end of a range":   endOfRange,
+	"refusing proxy":   refusingProxy,
+	"another key":      anotherKey,
 }
 
 // readerCases run for the Go client too.

@@ -15,11 +15,15 @@ export function atMost(args, count) {
   }
 }
 
-/** @param {unknown} value */
-function isPlain(value) {
-  if (typeof value !== "object" || value === null) return false;
-  const prototype = Object.getPrototypeOf(value); // Object.prototype can be that of another realm
-  return prototype === null || (Object.getPrototypeOf(prototype) === null && Object.keys(prototype).length === 0);
+/**
+ * Returns the names of an object's fields and getters, with those that it inherits.
+ * @param {object | null} object
+ * @returns {string[]}
+ */
+function namesOf(object) {
+  if (object === null) return [];
+  const own = Object.entries(Object.getOwnPropertyDescriptors(object)).filter(([name, { enumerable, get }]) => enumerable || (get && name !== "__proto__"));
+  return [...own.map(([name]) => name), ...namesOf(Object.getPrototypeOf(object))];
 }
 
 /**
@@ -31,10 +35,10 @@ function isPlain(value) {
  */
 export function readOptions(given, readers) {
   const known = Object.keys(readers).join(", "), /** @type {Record<string, unknown>} */ options = {};
-  if (!isPlain(given)) throw new TypeError(`the options are not a plain object like {${known}}`);
-  for (const [name, value] of Object.entries(/** @type {object} */ (given))) {
+  if (!/^\[object (Object|Module)\]$/.test(Object.prototype.toString.call(given))) throw new TypeError(`the options are not a plain object like {${known}}`);
+  for (const name of new Set(namesOf(Object(given)))) {
     if (!Object.hasOwn(readers, name)) throw new TypeError(`unknown option${/^\w{1,20}$/.test(name) ? " " + name : ""}: this call takes ${known}`);
-    const read = value === undefined ? undefined : readers[name](value, name);
+    const value = Object(given)[name], read = value === undefined ? undefined : readers[name](value, name);
     if (read !== undefined) options[name] = read;
   }
   return /** @type {T} */ (options);

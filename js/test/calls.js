@@ -100,6 +100,16 @@ test("what correct programs pass is taken", async () => {
   await topic.append(runInNewContext("Uint8Array.of(120)"), signer, runInNewContext("({ id: 7, ifCount: undefined, signal: null })"));
   const { number, block, index } = await topic.append("x", signer, { id: "7" });
   assert.equal(number, 1);
+  assert.equal((await topic.append("x", signer, { id: 7n })).number, 1);
+  class Condition {
+    get ifCount() {
+      return 0;
+    }
+  }
+  for (const options of [new Condition(), Object.create({ ifCount: 0 })]) await assert.rejects(topic.append("y", signer, options), { code: "condition_failed" });
+  await invalid(() => topic.last(new Condition()), /unknown option ifCount/);
+  const { id } = await lenient.submit("x");
+  assert.equal((await lenient.get(id + "\r\n")).id, id);
   assert.equal((await all(topic.entries({ from: 0, since: null, writer: null, fresh: true }))).length, 1);
   assert.equal((await lenient.get({ position: `${block}.${index}\n` })).block, block);
 });
@@ -117,7 +127,7 @@ test("ranges and times", async () => {
   assert.equal((await numbers({ since: iso.replace("Z", "001Z") }))[0], after);
   assert.deepEqual(await numbers({ from: 2, to: 2 }), [2]);
   assert.equal((await numbers({ to: times.length, follow: true })).length, times.length);
-  assert.deepEqual(await all(topicOf("quiet").entries({ until: "2020-01-01", follow: true })), []);
+  assert.deepEqual(await numbers({ last: 1, to: times.length, follow: true }), [times.length]);
 });
 
 test("public keys are all read, or their form is named", async () => {

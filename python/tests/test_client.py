@@ -245,13 +245,16 @@ class Proxies(Case):
                 self.assertEqual(next(self.once(busy, stream({"block": 1})).log(follow=True)).block, 1)
 
     def test_a_refusal_is_named_and_does_not_speak_for_the_node(self) -> None:
-        for status in 200, 302, 401, 403, 404, 407, 413, 429, 503:
+        for status in 200, 302, 404, 409, 410, 503:
             for body in b"<html>", *([{"error": "Forbidden"}] if status != 200 else []):
                 with self.subTest(status, body=body):
                     refusal = answer(body, status, "Retry-After: 3600\r\n")
                     client = self.once(refusal, refusal)
                     self.assertRaisesRegex(abad.Unknown, "a proxy", client.submit, b"a")
                     self.assertRaisesRegex(abad.Unavailable, "a proxy", client.get, ID)
+
+    def test_a_refused_retry_leaves_the_outcome_unknown(self) -> None:
+        self.assertRaisesRegex(abad.Unknown, "a proxy", self.once(answer(b"", 504), answer(b"", 403)).submit, b"a")
 
     def test_an_old_node_refuses_without_a_code(self) -> None:
         url = self.serve(lambda _: answer({"error": "too large"}, 413), {**STATUS, "rules": 1})

@@ -38,17 +38,25 @@ class Node(Case):
             ({"start": 2, "to": 3}, entries[1:3]),
             ({"to": 4, "follow": True}, entries),
             ({"to": 9}, entries),
-            ({"last": 3, "to": 2}, entries[1:2]),
+            ({"last": 3, "to": 2, "follow": True}, entries[1:2]),
             ({"offset": 3}, entries[3:]),
             ({"since": since}, [e for e in entries if since <= e.time]),
             ({"until": until, "follow": True}, [e for e in entries if e.time < until]),
         ]
         for options, wanted in ranges:
             self.assertEqual(list(self.topic.entries(**options)), wanted, options)
+        self.assertRaisesRegex(ValueError, "last counts from the end", self.topic.entries, last=3, to=2)
         key = self.node._cluster.proving_key(self.node._cluster.call())
         if within:
             proof = json.dumps(self.topic.prove(since=since, until=until, fresh=True))
             self.assertEqual(abad.verify_topic(key, proof, since=since, until=until).entries, within)
+
+    def test_an_id_that_is_stored_first(self) -> None:
+        stored = self.node.new_id()
+        receipt = self.node.submit("a", id=stored)
+        self.assertEqual(self.node.submit("a", id=stored), receipt)
+        self.assertGreaterEqual(self.node.status(fresh=True)["height"], receipt.block)
+        self.assertEqual(self.node.prove(stored, fresh=True)["id"], stored)
 
     def test_signers_of_other_kinds(self) -> None:
         owner = self.owner

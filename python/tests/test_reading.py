@@ -2,9 +2,10 @@
 
 import pickle
 import unittest
+from threading import Event
 from typing import Any
 
-from test_client import STATUS, Case, answer
+from test_client import STATUS, Case, answer, error
 
 import abad
 from abad._http import Answer
@@ -99,6 +100,25 @@ class Listing(Case):
     def test_an_old_list_is_passed_over(self) -> None:
         client = self.client(self.node(8, []), *(self.node(9, ["a"], ["b"]) for _ in range(3)))
         self.assertEqual([topic.name for topic in client.topics()], ["a", "b"])
+
+    def test_nodes_that_were_down_get_time_for_their_status(self) -> None:
+        back, listed = Event(), Event()
+
+        def status() -> list[bytes]:
+            if not back.is_set():
+                return error(503, "unavailable")
+            listed.wait(0.2)  # only a client that does without this status gets a list before it
+            return answer({**STATUS, "height": 9, "era": 1})
+
+        def old(_: str) -> list[bytes]:
+            listed.set()
+            return answer({"height": 8})
+
+        new = answer({"height": 9, "topics": [{"name": "a", "policy": {"owner": WRITER}}]})
+        client = self.client(self.serve(old), *(self.serve(lambda _: new, status) for _ in range(3)))
+        client.status()
+        back.set()
+        self.assertEqual([topic.name for topic in client.topics()], ["a"])
 
     def test_a_list_must_go_forward(self) -> None:
         for url in self.node(9, ["a/1"], ["a/1"]), self.node(9, ["b"]), self.node(9, [], more=True):

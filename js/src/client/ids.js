@@ -23,7 +23,8 @@ function uuid(bytes, version) {
  * @param {unknown} given
  */
 export function idOf(given) {
-  const key = typeof given === "string" ? given.replace(/^"(.*)"$/, "$1") : "";
+  const text = typeof given === "string" ? given : "";
+  const key = (text.endsWith("\n") ? text.trim() : text).replace(/^"(.*)"$/, "$1"); // a line that the command has printed
   if (!/^[ -~]{1,128}$/.test(key)) throw new TypeError("an id has 1 to 128 printable ASCII characters");
   if (hasPrivateKey(key)) throw new TypeError("the id is a private key");
   if (/^([0-9a-f]{32}|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12})$/i.test(key)) return key.replaceAll("-", "").toLowerCase();

@@ -49,6 +49,8 @@ const decodeStatus = (m) => ({
  * @property {Failure} [failure] of the last request for it
  * @property {number} came when that request ended
  * @property {Promise<void>} [asking]
+ * @property {number} [clock] its time at its last answer, in Unix milliseconds
+ * @property {boolean} [hasKey] its key follows from the caller's
  * @property {boolean} [straggling] a request is under way whose answer nobody needs
  *
  * @typedef {Map<Node, Failure | ProofError>} Failures
@@ -103,6 +105,8 @@ export class Nodes {
   #confirmed;
   /** A node has confirmed the token's role. */
   #maySubmit = false;
+  /** Only the caller's key says which cluster the addresses must be of. */
+  #byKey;
 
   /**
    * @param {import("./http.js").Address[]} addresses
@@ -113,6 +117,7 @@ export class Nodes {
     this.all = groups(addresses, ({ url }) => url).map(([address]) => ({ url: address.url, link: connect(address), came: -Infinity }));
     this.#headers = token ? { Authorization: "Bearer " + token } : {};
     this.#size = size;
+    this.#byKey = id === undefined;
     /** The cluster's, from the caller or from f+1 nodes. */
     this.id = id;
     this.key = key;
@@ -174,7 +179,8 @@ export class Nodes {
   async request(node, call, path, most, { body, headers, wait = 0 } = {}) {
     const exchange = new Exchange(call, wait + this.patience(call) + (path.includes("fresh=true") ? freshGrace : 0));
     try {
-      const { status } = await this.open(node, exchange, path, { body, headers });
+      const { status, header } = await this.open(node, exchange, path, { body, headers });
+      node.clock = Date.parse(header("date")) || Date.now(); // a browser hides it from pages of other origins
       const document = await exchange.json(most);
       if (status === 202) throw new Failure("it is not in a block yet");
       return document;
@@ -347,6 +353,23 @@ export class Nodes {
   }
 
   /**
+   * Keeps a write from a cluster that has another key. Unlike a read, it has no proof that would show that.
+   * @param {Node} node
+   * @param {Call} call
+   */
+  async #matchKey(node, call) {
+    if (!this.key || !this.#byKey || node.hasKey) return;
+    const eras = await this.request(node, call, "/v1/eras", maxEras);
+    try {
+      if (new Members(eras).string("key") !== this.key) verifyEras(this.key, eras);
+    } catch (error) {
+      if (!(error instanceof ProofError)) throw error;
+      throw new Failure(`its key does not follow from the client's: ${error.message}`, { status: 412, code: "other_cluster" });
+    }
+    node.hasKey = true;
+  }
+
+  /**
    * Keeps a write from a node that is known to refuse it, so that the usual mistakes have a certain outcome.
    * @param {Node} node
    * @param {Call} call
@@ -377,6 +400,7 @@ export class Nodes {
   write(call, id, payload, ask) {
     let sent = false, held = false;
     return this.tour(call, async (node, heard) => {
+      await this.#matchKey(node, call);
       if (this.several) await this.#screen(node, call, payload);
       return ask(node, heard).catch((error) => {
         if (!error.unsent) [sent, held] = [true, held || !error.refusal];

@@ -5,7 +5,7 @@ import { need } from "../error.js";
 import { Members } from "../members.js";
 import { decodePage } from "../page.js";
 import { proofMap, TopicChecker } from "../topic.js";
-import { Failure, Refused } from "./errors.js";
+import { Failure, Refused, Unavailable } from "./errors.js";
 import { statusesOf } from "./floor.js";
 import { pollTime } from "./holds.js";
 import { now } from "./http.js";
@@ -28,6 +28,7 @@ const idlePause = 50;
  * @property {string} [key] proves the pages, also if the client needs none
  * @property {number} [least] the oldest block that a page may be of
  * @property {number} [to] the last number that is needed
+ * @property {number} [until] the time up to which it follows, in Unix milliseconds
  */
 
 /** @param {Record<string, unknown>} parameters those that are zero, empty or false are left out */
@@ -50,6 +51,8 @@ export class Pages {
   #least = 0;
   /** @type {{nodes: Node[], came: number} | undefined} the statuses that the next page can use */
   #heard;
+  /** Since when the cluster is known to work, and to be past the time until. */
+  #pastSince = Infinity;
 
   /**
    * @param {import("./nodes.js").Nodes} nodes
@@ -70,7 +73,8 @@ export class Pages {
    * @returns {AsyncGenerator<Got, void>}
    */
   async *read(call) {
-    const nodes = this.#nodes, { follow, fresh, key, least = 0 } = this.#reading, { signal } = call;
+    const nodes = this.#nodes, { fresh, key, until, least = 0 } = this.#reading, { signal } = call;
+    let { follow } = this.#reading;
     // Signatures are not enough: a node could show an entry that it has signed itself, or a claim that has lost.
     this.#key = key ?? (nodes.key || nodes.several ? await nodes.confirmedKey(call) : null);
     this.#checker = new TopicChecker(this.#key, this.#query);
@@ -89,6 +93,28 @@ export class Pages {
         await call.wait(idlePause);
       }
       end = got.page.end;
+      const final = follow && end && until ? await this.#finalHeight(call, until) : null;
+      if (final !== null) [follow, end, this.#least] = [false, false, final];
+    }
+  }
+
+  /**
+   * Returns a height that has all blocks before a time, or null if more may come. An idle cluster makes no block that shows the time,
+   * and a stalled one finishes its blocks late. So the cluster must have worked for a turn after that time, by the nodes' clocks.
+   * @param {Call} call
+   * @param {number} until
+   */
+  async #finalHeight(call, until) {
+    const nodes = this.#nodes;
+    if (nodes.all.filter(({ clock = 0 }) => clock >= until).length < nodes.needed) return null;
+    try {
+      const asked = now(), height = await nodes.freshHeight(call.within(nodes.patience(call)));
+      this.#pastSince = Math.min(this.#pastSince, now());
+      return asked - this.#pastSince >= turn ? height : null;
+    } catch (error) {
+      if (!(error instanceof Unavailable || error instanceof Refused)) throw error;
+      this.#pastSince = Infinity;
+      return null;
     }
   }
 

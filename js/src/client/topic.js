@@ -12,7 +12,6 @@ import { hasPrivateKey } from "../text.js";
 import { Failure, malformed, Refused, Unavailable, Unknown } from "./errors.js";
 import { bytesOf, decoded } from "./http.js";
 import { random } from "./ids.js";
-import { turn } from "./nodes.js";
 import { Pages } from "./pages.js";
 import { openSigner } from "./signer.js";
 
@@ -35,7 +34,7 @@ const maxReceipt = 4 << 10;
 
 /** @param {unknown} id */
 function readNonce(id) {
-  const nonce = Number.isSafeInteger(id) ? String(id) : id;
+  const nonce = Number.isSafeInteger(id) || typeof id === "bigint" ? String(id) : id;
   if (typeof nonce !== "string" || !/^[\w-]{1,64}$/.test(nonce)) throw new TypeError("the id of an entry has 1 to 64 of a-z A-Z 0-9 - _");
   if (hasPrivateKey(nonce)) throw new TypeError("the id is a private key");
   return nonce;
@@ -50,10 +49,10 @@ const ranges = { from: integerFrom(0), to: integerFrom(1), since: readTime, unti
 /** @param {Range} range as readOptions returns it */
 const boundsOf = ({ from, to, since, until }) => Bounds.of(/** @type {import("../range.js").Range} */ ({ from: from || undefined, to, since, until }));
 
-/** @param {Range & {last?: number, offset?: number, writer?: Keys, changes?: boolean}} query */
-function checkQuery({ from, to, since, until, last, offset, writer, changes }) {
+/** @param {Range & {last?: number, offset?: number, writer?: Keys, changes?: boolean, follow?: boolean}} query */
+function checkQuery({ from, to, since, until, last, offset, writer, changes, follow }) {
   if ([from, since, last, offset].filter(Boolean).length > 1) throw new TypeError("from, since, last and offset each say where to begin, and cannot be combined");
-  if (last && (to || until)) throw new TypeError("last counts from the end of the topic, and cannot be combined with to or until");
+  if (last && (to || until) && !follow) throw new TypeError("last counts from the end of the topic, so to and until need follow");
   if (writer && changes) throw new TypeError("writer and changes cannot be combined");
 }
 
@@ -211,18 +210,15 @@ export class Topic {
     atMost(arguments, 1);
     const lists = { last: integerFrom(1), offset: integerFrom(0), writer: nullable(readKey), changes: readFlag };
     const { follow, fresh, signal, ...selection } = readOptions(options, { ...ranges, ...lists, follow: readFlag, ...reads });
-    checkQuery(selection);
-    const { to, until, ...query } = selection, bounds = boundsOf(selection), reading = { follow, fresh, to };
-    let asked = Date.now();
+    checkQuery({ ...selection, follow });
+    const { to, until, ...query } = selection, bounds = boundsOf(selection), reading = { follow, fresh, to, until: bounds.until };
     for await (const { page } of this.#pages(this.#nodes.call({ signal }), /** @type {Omit<Query, "topic">} */ (query), reading)) {
       for (const entry of page.entries) {
         if (bounds.beyond(entry)) return;
         yield entry;
         if (bounds.closedBy(entry, Boolean(query.changes))) return;
       }
-      // A quiet topic has no entry that ends the range. A turn is enough for the last block before its end to arrive.
-      if (until && page.end && Math.max(Number(page.signed?.time ?? 0), asked - turn) >= bounds.until) return;
-      asked = Date.now();
+      if (until && page.end && Number(page.signed?.time) >= bounds.until) return; // later entries are no older than the proof
     }
   }
 

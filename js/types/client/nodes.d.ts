@@ -181,6 +181,14 @@ export type Node = {
     came: number;
     asking?: Promise<void> | undefined;
     /**
+     * its time at its last answer, in Unix milliseconds
+     */
+    clock?: number | undefined;
+    /**
+     * its key follows from the caller's
+     */
+    hasKey?: boolean | undefined;
+    /**
      * a request is under way whose answer nobody needs
      */
     straggling?: boolean | undefined;

@@ -41,4 +41,8 @@ export type Reading = {
      * the last number that is needed
      */
     to?: number | undefined;
+    /**
+     * the time up to which it follows, in Unix milliseconds
+     */
+    until?: number | undefined;
 };

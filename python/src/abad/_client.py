@@ -56,6 +56,10 @@ def parse_id(key: str | uuid.UUID) -> str:
     return digest.hex()
 
 
+def _freshness(fresh: bool) -> dict[str, object]:
+    return {"fresh": "true"} if flag("fresh", fresh) else {}
+
+
 def _is_denial(failure: Failure) -> bool:
     return (failure.status, failure.code) == (404, "not_found")
 
@@ -111,11 +115,17 @@ class Client:
         """Iterates over the topics whose names begin with `prefix`, in the order of their names. The list is not proved."""
         return list_topics(self._cluster, prefix, flag("fresh", fresh))
 
-    def status(self) -> dict[str, Any]:
+    def status(self, *, fresh: bool = False) -> dict[str, Any]:
         """Returns the status of one node, which is ready if any is."""
+        cluster, call, query = self._cluster, self._cluster.call(), _freshness(fresh)
+        with reading():
+            return cluster.tour(call, lambda node: cluster.ask(call, node, "/v1/status", query, MAX_STATUS).raw)
+
+    def new_id(self) -> str:
+        """Returns an id for a value that is submitted soon. Store it first if a retry must survive a crash."""
         cluster, call = self._cluster, self._cluster.call()
         with reading():
-            return cluster.tour(call, lambda node: cluster.ask(call, node, "/v1/status", {}, MAX_STATUS).raw)
+            return cluster.tour(call, lambda _: cluster.new_id(call))
 
     def submit(self, value: bytes | str, *, id: str | uuid.UUID | None = None) -> Receipt:
         """Puts a value into the log once, and waits until it is there. All attempts have one id.
@@ -184,12 +194,13 @@ class Client:
 
         return self._find(call, value_at, fresh)
 
-    def prove(self, id: str | uuid.UUID | None = None, *, position: str | None = None) -> dict[str, Any]:
+    def prove(self, id: str | uuid.UUID | None = None, *, position: str | None = None, fresh: bool = False) -> dict[str, Any]:
         """Returns the checked proof of a value, which `json.dump` can save for `verify_value` and `abad verify`."""
-        call, name = self._cluster.call(), self._name(id, position)
+        call, name, more = self._cluster.call(), self._name(id, position), _freshness(fresh)
         with reading():
             key = self._cluster.proving_key(call)
-        proved = self._find(call, lambda node, query: self._proof_at(call, node, name, query, key), fresh=False)
+        # A proof needs no second node to agree with it.
+        proved = self._find(call, lambda node, query: self._proof_at(call, node, name, query | more, key), fresh=False)
         if not proved:
             raise Refused(f"the log has no value {name}", 404, "not_found")
         return proved[0]

@@ -258,6 +258,9 @@ class Cluster:
                 awaited = [n for n in self.nodes if n.came <= since]
                 alike = len(heard) >= len(self.nodes) - self._faulty and len({(r.cluster, r.nodes) for r in heard}) == 1
                 ends = [n.asked + STRAGGLE for n in awaited if n.asked is not None and not isinstance(n.report, Failure)]
+                if not age and len(heard) < self._most:  # or a faulty node could pass off an old answer by being the first
+                    hopeful = [n for n in awaited if not (isinstance(n.report, Failure) and n.report.timed_out)]
+                    ends += [n.asked + call.turn() for n in hopeful if n.asked is not None]
                 wait = min(call.left(), max(ends, default=0) - monotonic() if heard else TURN)
                 if alike or not awaited or wait <= 0:
                     return [r for r in heard if r.cluster == (self._id or self._usual_id())]
@@ -387,7 +390,7 @@ class Cluster:
         try:  # the status does not show the token's role. An empty value finds that out, and no block can have it
             self.ask(call, node, "/v1/values", {}, MAX_STATUS, b"", **{"Content-Type": "application/octet-stream"})
         except Failure as failure:
-            if failure.status in (0, 401, 403):
+            if failure.status in (0, 401, 403, 407) or (failure.code == "proxy" and failure.passing):
                 failure.sent = False
                 raise
             self._may_submit |= failure.status == 422

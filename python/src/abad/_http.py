@@ -33,7 +33,7 @@ PROXY_PASSING = (*PASSING, 500, *range(520, 525))  # the last are Cloudflare's f
 
 @dataclass(eq=False)
 class Failure(Exception):
-    """Why one node has not done its job. Only an error that the API has reported has a status."""
+    """Why one node has not done its job. Only an error of the API, or a proxy's usual refusal, has a status."""
 
     message: str
     code: str
@@ -283,13 +283,13 @@ def _refusal(response: HTTPResponse, sends_codes: bool) -> Failure:
         refusal = Answer.parse(read(response, MAX_HEAD)).refusal(status, retry_after)
         if (refusal.code or not sends_codes) and status not in (407, 502, 504):
             return refusal
-    # The failure gets no status, since a proxy does not speak for the node: that may have seen the request.
     if status in PROXY_PASSING or status in (401, 403, 407, 413):
         reason = http.client.responses.get(status, "the node is out of its reach")
         message = f"a proxy answers in place of the node, with status {status} ({reason})"
-        return Failure(message, "proxy", passing=status in PROXY_PASSING, retry_after=_seconds(retry_after))
+        return Failure(message, "proxy", status, passing=status in PROXY_PASSING, retry_after=_seconds(retry_after))
+    # This gets no status, since a 404 or a 410 would be taken for the node's word.
     hint = "is a proxy or another service at this address" + ("? Redirects are not followed" if status // 100 == 3 else ", or https?")
-    return Failure(f"status {status}, not from abad: {hint}", "malformed")
+    return Failure(f"status {status}, not from abad: {hint}", "proxy")
 
 
 def events(response: HTTPResponse) -> Iterator[tuple[bytes, bytes]]:

@@ -40,9 +40,9 @@ class Floor:
         if self.cluster.several and time.monotonic() - self._asked > TURN:
             self.ask(call)
             self._asked = time.monotonic()
-            self._least = self.cluster.recency.least(self.statuses, lambda: self._linearizable(call))
+            self._least = self.cluster.recency.least(self.statuses, lambda: self.linearizable(call))
 
-    def _linearizable(self, call: Call) -> int | None:
+    def linearizable(self, call: Call) -> int | None:
         with suppress(Exhausted):
             return self.cluster.fresh_height(Call(min(call.turn(), call.left())))
         return None
@@ -84,6 +84,7 @@ class PageReader:
         self.mark: Block | None = None  # the reader's entries are the log's for as long as this block is
         self._count = 0  # of the last page
         self._failed = False  # an attempt has, since the last statuses
+        self._past_since = inf  # since when the cluster is known to work, and to be past the time `until`
 
     def pages(self, call: Call | None = None) -> Iterator[Page]:
         """Each page has the time of one call, unless all share `call`. Raises Exhausted."""
@@ -94,6 +95,20 @@ class PageReader:
             if page.end and not self.follow:
                 return
             wait = wait or page.end
+            if page.end and self.bounds.until and (final := self._final_height()) is not None:
+                self.follow, wait, self.least = False, False, final
+
+    def _final_height(self) -> int | None:
+        """Returns a height that has all blocks before `until`, or None if more may come.
+
+        An idle cluster makes no block that shows the time, and a stalled one finishes its blocks late. So the cluster must have worked
+        for a turn after that time, by the nodes' clocks.
+        """
+        cluster, call = self.cluster, Call(inf)
+        past = sum(1000 * (time.time() + report.offset) >= self.bounds.until for report in cluster.survey(Call(TURN)))
+        height = self.floor.linearizable(call) if past >= cluster.needed() else None
+        self._past_since = inf if height is None else min(self._past_since, time.monotonic())
+        return height if call.began - self._past_since >= TURN else None
 
     def _next(self, call: Call, wait: bool) -> Page:
         cluster = self.cluster

@@ -253,6 +253,8 @@ class Topic:
         )
         if sum(map(bool, (query.offset, query.start, query.since, query.last))) > 1:
             raise ValueError("start, since, last and offset each say where to begin, and cannot be combined")
+        if query.last and (to is not None or until is not None) and not follow:
+            raise ValueError("last counts from the end of the topic, so to and until need follow")
         if query.changes and query.writer:
             raise ValueError("changes and writer cannot be combined")
         bounds = Range._of(query.start or None, to, since, until)
