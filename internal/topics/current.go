@@ -32,9 +32,10 @@ const (
 	// damagedValuesDir has its predecessor, until what is left of that is copied.
 	damagedValuesDir = valuesDir + ".damaged"
 
-	slotKey   = "c" // name of a topic: a [slot]
-	wantedKey = "w" // place in the journal of an entry that a slot may lack: one byte
-	sweptKey  = "s" // the [swept]
+	slotKey    = "c" // name of a topic: a [slot]
+	wantedKey  = "w" // place in the journal of an entry that a slot may lack: one byte
+	unaskedKey = "u" // one byte, until the peers have been asked for all that is wanted
+	sweptKey   = "s" // the [swept]
 )
 
 // errValuesDamaged is the [errDamaged] of the kept values, which leaves the index alone.
@@ -140,12 +141,27 @@ func (c currentValues) setSlot(name string, s slot) {
 	c.db.put(slotKey+name, append(binary.BigEndian.AppendUint64(nil, s.place), s.data...))
 	if len(s.data) == 0 {
 		c.db.put(numbered(wantedKey, s.place), []byte{1})
+		c.db.put(unaskedKey, []byte{1})
 	}
 }
 
 func (c currentValues) dropSlot(name string) { c.db.put(slotKey+name, nil) }
 
 func (c currentValues) dropWanted(place uint64) { c.db.put(numbered(wantedKey, place), nil) }
+
+func (c currentValues) unasked() (bool, error) {
+	mark, err := c.db.find(unaskedKey)
+	return mark != nil, ofValues(err)
+}
+
+// setAsked lets the next start be ready without the values that are still wanted.
+func (c currentValues) setAsked() error {
+	if unasked, err := c.unasked(); !unasked {
+		return err
+	}
+	c.db.put(unaskedKey, nil)
+	return c.flush()
+}
 
 // names returns the first topics with a slot after a name.
 func (c currentValues) names(after string, limit int) ([]string, error) {

@@ -256,9 +256,16 @@ func TestPeersThatSupplyNoTrueValues(t *testing.T) {
 func TestValuesThatAreAboutToArrive(t *testing.T) {
 	testnet.Bubble(t, func(t *testing.T) {
 		whole, r := pair(t, MaxWanted+1)
-		r.fetchFrom(whole, func(ctx context.Context, honest [][]byte) ([][]byte, error) {
-			return honest, pace.Sleep(ctx, askTimeout/2)
+		linked := time.Now().Add(failingPatience)
+		r.fetchFrom(whole, func(_ context.Context, honest [][]byte) ([][]byte, error) {
+			if time.Now().Before(linked) {
+				return nil, errors.New("the link is not up yet")
+			}
+			return honest, nil
 		})
+		r.start()
+		time.Sleep(time.Second)
+		r.stop() // a restart does not forget the wait
 		r.start()
 		time.Sleep(time.Second)
 		_, read := r.Page(t.Context(), api.TopicQuery{Topic: "names/0"}, Read{})

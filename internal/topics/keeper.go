@@ -51,6 +51,8 @@ type keeper struct {
 	imported bool
 	sources  []source // one for each peer
 	next     int      // of the sources
+
+	wantedSince time.Time // the last value was wanted
 }
 
 // keepValues runs until ctx ends. Whatever fails, it tries again.
@@ -95,10 +97,14 @@ func (s *Service) keepOpen(ctx context.Context, values currentValues) error {
 	ctx, fail := context.WithCancelCause(ctx)
 	defer fail(nil)
 	stored, err := values.swept()
-	if err != nil {
+	unasked, failed := values.unasked()
+	if err := cmp.Or(err, failed); err != nil {
 		return err
 	}
 	k := &keeper{Service: s, values: values, swept: stored, sources: make([]source, len(s.conf.Peers))}
+	if unasked {
+		k.askAnew()
+	}
 	s.update(func() { s.keeping.values, s.keeping.fail, s.keeping.swept = values, fail, stored })
 	for ctx.Err() == nil {
 		busy, err := k.step(ctx)

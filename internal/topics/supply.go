@@ -27,7 +27,9 @@ const (
 	leastSupply, valueBonus = 256 << 10, 1 << 10
 	// The pause before a peer is asked again doubles from firstAskPause: up to failedAskPause if it does not answer, and up
 	// to lackingAskPause if it lacks the values.
-	firstAskPause, failedAskPause, lackingAskPause = time.Second, time.Minute, time.Hour
+	firstAskPause, failedAskPause, lackingAskPause = 250 * time.Millisecond, time.Minute, time.Hour
+	// failingPatience is how long readiness waits for a peer that does not answer. After a start, its link is not up yet.
+	failingPatience = 5 * time.Second
 	// valuesMeta begins the names of the meta records in which a backup has the slots.
 	valuesMeta = "topics-values-"
 )
@@ -84,29 +86,31 @@ func (s *Service) valueAt(v view, place uint64, log *logstore.Cursor) ([]byte, e
 type source struct {
 	from   uint64    // the place with which its pass continues
 	due    time.Time // of the next request
-	asked  bool      // a pass has ended or failed since a value was last wanted
+	asked  bool      // its pass has ended, or it has long failed, since a value was last wanted
 	pauses pace.Backoff
 }
 
 // rest ends the requests to a peer for a while.
 func (p *source) rest(longest time.Duration) {
 	p.pauses.Min, p.pauses.Max = firstAskPause, longest
-	p.due, p.asked = time.Now().Add(p.pauses.Next()), true
+	p.due = time.Now().Add(p.pauses.Next())
 }
 
 // askAnew is for a newly wanted value.
 func (k *keeper) askAnew() {
 	clear(k.sources)
+	k.wantedSince = time.Now()
 	k.awaitUntil(time.Now().Add(valuesPatience))
 }
 
 // fetchValues asks one peer once, and reports whether any was due.
 func (k *keeper) fetchValues(ctx context.Context, v view) (busy bool, err error) {
 	some, err := k.values.wanted(0, 1)
-	if len(some) == 0 || !slices.ContainsFunc(k.sources, func(p source) bool { return !p.asked }) {
+	if err == nil && (len(some) == 0 || !slices.ContainsFunc(k.sources, func(p source) bool { return !p.asked })) {
 		k.awaitUntil(time.Time{})
+		err = k.values.setAsked()
 	}
-	if len(some) == 0 {
+	if err != nil || len(some) == 0 {
 		return false, err
 	}
 	for range k.sources {
@@ -129,7 +133,7 @@ func (k *keeper) askSource(ctx context.Context, v view, peer int) (fast bool, er
 	p := &k.sources[peer]
 	listed, err := k.values.wanted(p.from, MaxWanted)
 	if len(listed) == 0 {
-		p.from = 0
+		p.from, p.asked = 0, true
 		p.rest(lackingAskPause)
 		return false, err
 	}
@@ -143,6 +147,7 @@ func (k *keeper) askSource(ctx context.Context, v view, peer int) (fast bool, er
 	defer cancel()
 	answer, failed := k.conf.AskValues(asking, k.conf.Peers[peer], places)
 	if failed != nil || len(answer) == 0 || len(answer) > len(places) {
+		p.asked = p.asked || time.Since(k.wantedSince) >= failingPatience
 		p.rest(failedAskPause)
 		return false, nil
 	}
