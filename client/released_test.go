@@ -22,23 +22,24 @@ import (
 	"abad/internal/server"
 	"abad/internal/server/apitest"
 	"abad/internal/server/openapitest"
+	"abad/proof"
 	"abad/topic"
 )
 
 // unserved has the releases, and which of the client's methods their nodes cannot serve.
 var unserved = map[string][]string{
-	"fb49bce": {"Attest", "Attestation", "WaitAttestation", "Eras", "Members", "RawBlocks", "Openings", "TlogProof", "Fresh", "FreshStatus", "Find", "ProofAt", "Beacons", "TokenLists", "SendTokenLists", "TopicReceipts"},
-	"112e69c": {"Openings", "TlogProof", "Fresh", "FreshStatus", "ProofAt", "Beacons", "TokenLists", "SendTokenLists", "TopicReceipts"},
-	"34f4a9c": {"Fresh", "FreshStatus", "ProofAt", "Beacons", "TokenLists", "SendTokenLists", "TopicReceipts"},
-	"9eec08b": {"Beacons", "TokenLists", "SendTokenLists", "TopicReceipts"},
-	"c2a98e9": {"TopicReceipts"},
+	"fb49bce": {"Attest", "Attestation", "WaitAttestation", "Eras", "Members", "RawBlocks", "Openings", "TlogProof", "Fresh", "FreshStatus", "Find", "ProofAt", "Beacons", "TokenLists", "SendTokenLists", "TopicReceipts", "RawTopicValues"},
+	"112e69c": {"Openings", "TlogProof", "Fresh", "FreshStatus", "ProofAt", "Beacons", "TokenLists", "SendTokenLists", "TopicReceipts", "RawTopicValues"},
+	"34f4a9c": {"Fresh", "FreshStatus", "ProofAt", "Beacons", "TokenLists", "SendTokenLists", "TopicReceipts", "RawTopicValues"},
+	"9eec08b": {"Beacons", "TokenLists", "SendTokenLists", "TopicReceipts", "RawTopicValues"},
+	"c2a98e9": {"TopicReceipts", "RawTopicValues"},
 }
 
 // withoutTopics are the releases before topics.
 var withoutTopics = []string{"fb49bce", "112e69c", "34f4a9c", "9eec08b"}
 
 // topicMethods say how to upgrade from those.
-var topicMethods = []string{"Append", "AppendSigned", "TopicPage", "TopicPages", "Entries", "FollowTopic", "Topic", "Topics", "RawTopicRecords", "Last", "SetWriters", "Transfer"}
+var topicMethods = []string{"Append", "AppendSigned", "TopicPage", "TopicPages", "Entries", "FollowTopic", "Topic", "Topics", "RawTopicRecords", "Last", "SetWriters", "Transfer", "ProveTopic"}
 
 // Nodes and clients are updated one after the other. So if a node of a release does not know something in a request,
 // the client asks again without it.
@@ -46,9 +47,9 @@ func TestNodesOfReleases(t *testing.T) {
 	signer, entry := writerNumber(1), topic.Entry{Cluster: bft.Hash{1}, Topic: "info", Value: []byte("value")}
 	signed, _ := topic.Sign(signer, entry)
 	arguments := []any{
-		signer, entry, signed, signed.Writer, api.TopicQuery{Topic: "info"}, api.TokenLists{Lists: [][]byte{}},
+		signer, entry, signed, signed.Writer, api.TopicQuery{Topic: "info"}, proof.Range{}, api.TokenLists{Lists: [][]byte{}},
 		t.Context(), []byte("value"), "info", client.NewID(), client.Position{Block: 1}, 1, uint64(1), time.Second, true, io.Discard,
-		new(coin.PublicKey), batch.Value{}, []string{strings.Repeat("0", 80)}, [][]byte{[]byte("a"), []byte("b")},
+		new(coin.PublicKey), batch.Value{}, []uint64{1}, []string{strings.Repeat("0", 80)}, [][]byte{[]byte("a"), []byte("b")},
 		[]batch.Value{{ID: client.NewID(), Payload: []byte("a")}, {ID: client.NewID(), Payload: []byte("b")}},
 	}
 	for release, missing := range unserved {
