@@ -29,10 +29,10 @@ func (c *Client) newTopicReader(q api.TopicQuery) *topicReader {
 	return &topicReader{client: c, checker: proof.TopicChecker{Query: q}, fresh: c.fresh}
 }
 
-// topicPages does not end with the list if it waits.
-func (c *Client) topicPages(ctx context.Context, q api.TopicQuery, wait time.Duration) iter.Seq2[api.TopicPage, error] {
+// topicPages waits so long for each page, and once it has reached the end of the list, for atEnd. With 0 it ends there.
+func (c *Client) topicPages(ctx context.Context, q api.TopicQuery, wait, atEnd time.Duration) iter.Seq2[api.TopicPage, error] {
 	return func(yield func(api.TopicPage, error) bool) {
-		r := c.newTopicReader(q)
+		r, wait := c.newTopicReader(q), wait
 		for {
 			var page api.TopicPage
 			began := time.Now()
@@ -43,8 +43,11 @@ func (c *Client) topicPages(ctx context.Context, q api.TopicQuery, wait time.Dur
 			} else {
 				err = retrying(ctx, c, next)
 			}
-			if !yield(page, err) || err != nil || wait == 0 && page.End() {
+			if !yield(page, err) || err != nil || atEnd == 0 && page.End() {
 				return
+			}
+			if page.End() {
+				wait = atEnd
 			}
 			if len(page.Entries) == 0 {
 				c.nodes.leave(int(c.nodes.at.Load()))

@@ -48,19 +48,25 @@ func (c *Client) TopicPage(ctx context.Context, q api.TopicQuery) (api.TopicPage
 // TopicPages iterates over all pages of entries that match a query, and stops after an error. Use it instead of
 // [Client.Entries] to keep the proofs, for example for [abad/proof.CheckTopic].
 func (c *Client) TopicPages(ctx context.Context, q api.TopicQuery) iter.Seq2[api.TopicPage, error] {
-	return c.topicPages(ctx, q, 0)
+	return c.topicPages(ctx, q, 0, 0)
 }
 
 // Entries iterates over the entries of a topic that match a query, up to the topic's current end. It verifies them as
 // [Client.TopicPage] describes, and stops after an error.
 func (c *Client) Entries(ctx context.Context, q api.TopicQuery) iter.Seq2[api.TopicEntry, error] {
-	return entriesOf(c.topicPages(ctx, q, 0))
+	return entriesOf(c.topicPages(ctx, q, 0, 0))
 }
 
 // FollowTopic is like [Client.Entries], but then waits for new entries. It reconnects until ctx ends, and never skips
 // or repeats an entry. It ends with [ErrOtherLog] if a forced restart drops entries that it may have read.
 func (c *Client) FollowTopic(ctx context.Context, q api.TopicQuery) iter.Seq2[api.TopicEntry, error] {
-	return entriesOf(c.topicPages(ctx, q, topicWait))
+	return entriesOf(c.topicPages(ctx, q, topicWait, topicWait))
+}
+
+// FollowTopicPages is like [Client.TopicPages] up to the page that ends the list, and then goes on like
+// [Client.FollowTopic], with pages that can be empty. Two calls would miss a forced restart between them.
+func (c *Client) FollowTopicPages(ctx context.Context, q api.TopicQuery) iter.Seq2[api.TopicPage, error] {
+	return c.topicPages(ctx, q, 0, topicWait)
 }
 
 func entriesOf(pages iter.Seq2[api.TopicPage, error]) iter.Seq2[api.TopicEntry, error] {

@@ -197,6 +197,21 @@ func apiError(url string, err error) error {
 	return err
 }
 
+// outwaitProxy repeats the start of a command that follows, while a proxy refuses it for now.
+func outwaitProxy(c *cli.Context, start func() error) error {
+	for {
+		err := start()
+		refused, is := errors.AsType[*client.Error](err)
+		if !is || !refused.Passing() || refused.Code != "" { // a node's refusal has one
+			return err
+		}
+		noticePrinter(c.App)(client.Notice{URL: c.String("api"), Err: refused, Waiting: true})
+		if pace.Sleep(c.Context, min(max(refused.RetryAfter, time.Second), time.Minute)) != nil {
+			return err
+		}
+	}
+}
+
 // tokenHint says how to get a token that a node accepts.
 func tokenHint(refused *client.Error) string {
 	if refused.Code == "" && strings.Contains(refused.Hint, "proxy") { // no token would help

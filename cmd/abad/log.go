@@ -110,7 +110,7 @@ func printLog(c *cli.Context) error {
 	log := &tail{node: node}
 	read := func(from api.Position, limit int) error {
 		if c.Bool("follow") {
-			return followLog(c.Context, node, from, limit, func(e api.Entry) error {
+			return followLog(c, node, from, limit, func(e api.Entry) error {
 				return cmp.Or(write(e), out.Flush())
 			})
 		}
@@ -208,11 +208,12 @@ func readLog(ctx context.Context, log *tail, from api.Position, limit int, each 
 }
 
 // followLog is like readLog, but waits for new values until ctx ends.
-func followLog(ctx context.Context, node *client.Client, from api.Position, limit int, each func(api.Entry) error) error {
+func followLog(c *cli.Context, node *client.Client, from api.Position, limit int, each func(api.Entry) error) error {
 	// The stream would wait for a node that is down. This reports an error if it is
 	// down from the start.
-	status, err := node.Status(ctx)
-	if err != nil {
+	ctx := c.Context
+	var status api.Status
+	if err := outwaitProxy(c, func() (err error) { status, err = node.Status(ctx); return err }); err != nil {
 		return err
 	}
 	node.Bind(status.Cluster)

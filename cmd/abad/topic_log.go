@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"iter"
 	"slices"
 	"strings"
 	"time"
@@ -114,26 +115,28 @@ type topicReader struct {
 
 func (r *topicReader) done() bool { return r.ended || r.limit > 0 && r.count == r.limit }
 
-// show prints those entries that are within the range.
-func (r *topicReader) show(entries ...api.TopicEntry) error {
+// show prints those entries of a page that are within the range, and cuts the page at the limit.
+func (r *topicReader) show(page *api.TopicPage) error {
+	if r.limit > 0 {
+		page.Entries = page.Entries[:min(len(page.Entries), r.limit-r.count)]
+	}
+	entries := page.Entries
 	if end := slices.IndexFunc(entries, r.bounds.endsBefore); end >= 0 {
 		entries, r.ended = entries[:end], true
 	} else if len(entries) > 0 && entries[len(entries)-1].Number == r.bounds.To {
 		r.ended = true
 	}
+	r.query = r.query.After(*page)
 	return r.print(entries...)
 }
 
 // read prints the entries that the topic has now, and returns the last page.
-func (r *topicReader) read(ctx context.Context) (page api.TopicPage, err error) {
-	for page, err = range r.node.TopicPages(ctx, r.query) {
-		if r.limit > 0 {
-			page.Entries = page.Entries[:min(len(page.Entries), r.limit-r.count)]
-		}
+func (r *topicReader) read(pages iter.Seq2[api.TopicPage, error]) (page api.TopicPage, err error) {
+	for page, err = range pages {
 		if err = cmp.Or(err, r.trust.checkHead(page)); err == nil {
-			err = r.show(page.Entries...)
+			err = r.show(&page)
 		}
-		if r.query = r.query.After(page); err != nil || r.done() {
+		if err != nil || r.done() || page.End() {
 			break
 		}
 	}
@@ -144,26 +147,40 @@ func (r *topicReader) read(ctx context.Context) (page api.TopicPage, err error) 
 // block that could show that the time has come.
 const decisionTime = 3 * time.Second
 
-// follow prints new entries.
-func (r *topicReader) follow(ctx context.Context) error {
+// follow is like read, and calls caughtUp with its last page. Unless that ends it, it then prints new entries. One reader does
+// both, so that it notices a forced restart in between.
+func (r *topicReader) follow(ctx context.Context, caughtUp func(api.TopicPage) (goOn bool, err error)) error {
 	waiting, cancel := context.WithCancel(ctx)
 	defer cancel()
+	next, stop := iter.Pull2(r.node.FollowTopicPages(waiting, r.query))
+	defer stop()
+	pages := func(yield func(api.TopicPage, error) bool) {
+		for page, err, more := next(); more && yield(page, err); {
+			page, err, more = next()
+		}
+	}
+	last, err := r.read(pages)
+	if err != nil {
+		return err
+	}
+	if goOn, err := caughtUp(last); !goOn || err != nil {
+		return err
+	}
 	if !r.bounds.Until.IsZero() {
 		defer time.AfterFunc(time.Until(r.bounds.Until.Add(decisionTime)), cancel).Stop()
 	}
-	for e, err := range r.node.FollowTopic(waiting, r.query) {
+	for page, err := range pages {
 		if ctx.Err() == context.Canceled {
 			return nil // ctrl-C is the normal end
 		} else if waiting.Err() == context.Canceled {
-			_, err := r.read(ctx) // the silence may be that of a node that is down
+			_, err := r.read(r.node.TopicPages(ctx, r.query)) // the silence may be that of a node that is down
 			return err
 		} else if err == nil {
-			err = r.show(e)
+			err = r.show(&page)
 		}
 		if err != nil || r.done() {
 			return err
 		}
-		r.query = api.TopicQuery{Topic: r.query.Topic, Writer: r.query.Writer, From: e.Number + 1}
 	}
 	return nil
 }
@@ -187,34 +204,43 @@ func printTopicLog(c *cli.Context) error {
 			}
 		}
 		r := &topicReader{entryPrinter: p, node: node, trust: t, query: q, bounds: bounds, limit: limit}
-		page, err := r.read(c.Context)
+		if follow {
+			return outwaitProxy(c, func() error {
+				return r.follow(c.Context, func(page api.TopicPage) (bool, error) {
+					goOn := !r.done() && (bounds.Until.IsZero() || time.Since(bounds.Until) < decisionTime)
+					return goOn, r.conclude(c, page, goOn)
+				})
+			})
+		}
+		page, err := r.read(node.TopicPages(c.Context, q))
 		if err != nil {
 			return err
 		}
-		follow = follow && !r.done() && (bounds.Until.IsZero() || time.Since(bounds.Until) < decisionTime)
-		if p.warnOfPruned(c.App.ErrWriter, page.Proof != nil); p.count == 0 {
-			if _, err := findTopic(c, node, q.Topic); follow && errors.Is(err, client.ErrNoTopic) {
-				fmt.Fprintf(c.App.ErrWriter, "abad: waiting for the topic %q, which does not exist yet\n", q.Topic)
-			} else if err != nil {
-				return err
-			} else if !follow && !p.json {
-				fmt.Fprintln(c.App.ErrWriter, "abad: the topic has no such entries")
-			}
-		}
-		switch {
-		case t.key == nil:
-		case r.ended:
-			fmt.Fprintln(c.App.ErrWriter, "abad: proved: no entry of this range is missing")
-		case page.End():
-			fmt.Fprintf(c.App.ErrWriter, "abad: proved: up to block %d, no entry is missing\n", page.Height)
-		default:
-			fmt.Fprintf(c.App.ErrWriter, "abad: proved: up to the last of these entries, none is missing; at block %d, more follow\n", page.Height)
-		}
-		if !follow {
-			return nil
-		}
-		return r.follow(c.Context)
+		return r.conclude(c, page, false)
 	})
+}
+
+// conclude says what the entries up to the end of a page amount to.
+func (r *topicReader) conclude(c *cli.Context, page api.TopicPage, follow bool) error {
+	if r.warnOfPruned(c.App.ErrWriter, page.Proof != nil); r.count == 0 {
+		if _, err := findTopic(c, r.node, r.query.Topic); follow && errors.Is(err, client.ErrNoTopic) {
+			fmt.Fprintf(c.App.ErrWriter, "abad: waiting for the topic %q, which does not exist yet\n", r.query.Topic)
+		} else if err != nil {
+			return err
+		} else if !follow && !r.json {
+			fmt.Fprintln(c.App.ErrWriter, "abad: the topic has no such entries")
+		}
+	}
+	switch {
+	case r.trust.key == nil:
+	case r.ended:
+		fmt.Fprintln(c.App.ErrWriter, "abad: proved: no entry of this range is missing")
+	case page.End():
+		fmt.Fprintf(c.App.ErrWriter, "abad: proved: up to block %d, no entry is missing\n", page.Height)
+	default:
+		fmt.Fprintf(c.App.ErrWriter, "abad: proved: up to the last of these entries, none is missing; at block %d, more follow\n", page.Height)
+	}
+	return nil
 }
 
 // entryQuery reads the arguments of abad get and abad proof. Without a NUMBER, From is 0.

@@ -1,0 +1,71 @@
+package main
+
+import (
+	"encoding/json"
+	"net/http"
+	"net/http/httptest"
+	"net/http/httputil"
+	"net/url"
+	"os"
+	"strings"
+	"sync/atomic"
+	"testing"
+
+	"abad/api"
+	"abad/bft"
+	"abad/internal/tier"
+)
+
+// inFront returns the address of a proxy for the node in ABAD_API.
+func inFront(t *testing.T, serve func(w http.ResponseWriter, r *http.Request, node http.Handler)) string {
+	target, _ := url.Parse(os.Getenv("ABAD_API"))
+	node := &httputil.ReverseProxy{Rewrite: func(r *httputil.ProxyRequest) { r.SetURL(target) }, ErrorHandler: func(http.ResponseWriter, *http.Request, error) {}}
+	proxy := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { serve(w, r, node) }))
+	t.Cleanup(proxy.Close)
+	return proxy.URL
+}
+
+// The node dies while the reader waits for the first time, and returns without the entry that it has shown.
+func TestForcedRestartRightAfterTheFirstPage(t *testing.T) {
+	topicNode(t, nil)
+	succeed(t, "submit kept")
+	succeed(t, "submit --topic t dropped")
+	var restarted atomic.Bool
+	address := inFront(t, func(w http.ResponseWriter, r *http.Request, node http.Handler) {
+		if r.URL.Query().Has("wait") {
+			restarted.Store(true)
+			http.Error(w, `{"error": "its topics are not ready yet", "code": "unavailable"}`, http.StatusServiceUnavailable)
+			return
+		}
+		if !restarted.Load() {
+			node.ServeHTTP(w, r)
+			return
+		}
+		var status api.Status
+		truth := httptest.NewRecorder()
+		node.ServeHTTP(truth, r)
+		json.Unmarshal(truth.Body.Bytes(), &status)
+		status.Era, status.Ended = 2, bft.Ended{{Height: 1, Hash: bft.Hash{1}}}
+		json.NewEncoder(w).Encode(status)
+	})
+	fail(t, "log --topic t --follow --timeout 60s --api "+address, `(?s)dropped\n.*a forced restart has dropped`)
+}
+
+func TestFollowingOutwaitsABusyProxy(t *testing.T) {
+	tier.Slow(t)
+	topicNode(t, nil)
+	succeed(t, "submit --topic t paid")
+	for _, line := range []string{"log", "log --topic t"} {
+		var requests atomic.Int64
+		address := inFront(t, func(w http.ResponseWriter, r *http.Request, node http.Handler) {
+			if requests.Add(1) > 7 { // as many as one read makes
+				node.ServeHTTP(w, r)
+			} else {
+				w.WriteHeader(http.StatusTooManyRequests)
+			}
+		})
+		if said := succeed(t, line+" --follow --limit 1 --api "+address); !strings.Contains(said, "paid") || !strings.Contains(said, "still waiting") {
+			t.Errorf("abad %s: %s", line, said)
+		}
+	}
+}
