@@ -153,7 +153,9 @@ func boastingNode(t *testing.T, c *cluster, d *driver) {
 	if r := d.call(client, "append", object{"topic": ownTopic(t), "value": []byte("one")}).ok(t); r.Block != 1000000000 {
 		t.Logf("the first node was passed over: %+v", r)
 	}
-	d.call(client, "last", topic).is(t, "one")
+	last := d.call(client, "last", topic)
+	last.is(t, "one")
+	c.level(t, last.ok(t).Block) // the next clients have no receipt
 
 	for _, lie := range []object{{"height": 1000000000}, {"era": 2, "ended": []string{"1:" + strings.Repeat("ab", 32)}}} {
 		liar := c.faulty(t, 0, only("/v1/status", edits(func(s object) {

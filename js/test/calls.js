@@ -206,7 +206,8 @@ test("a transfer can be repeated", async () => {
   const receipt = await topic.transfer(a.publicKey, signer, { id: "sale" });
   assert.deepEqual(await topic.policy({ fresh: true }), { owner: a.publicKey, writers: [b.publicKey], anybody: false, version: 2 });
   await topic.setWriters("anybody", a);
-  assert.deepEqual(await topic.transfer(a.publicKey, signer, { id: "sale", ifVersion: 1 }), receipt);
+  for (const ifVersion of [1, undefined]) assert.deepEqual(await topic.transfer(a.publicKey, signer, { id: "sale", ifVersion }), receipt);
+  await assert.rejects(topic.transfer(a.publicKey, signer, { id: "another" }), { name: "Refused", code: "not_allowed" });
   for (const ifVersion of [2, 4]) await assert.rejects(topic.transfer(b.publicKey, a, { ifVersion }), { name: "Refused", code: "condition_failed" });
 });
 

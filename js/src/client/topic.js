@@ -16,6 +16,8 @@ import { Pages } from "./pages.js";
 import { openSigner } from "./signer.js";
 
 const maxReceipt = 4 << 10;
+/** Among so many changes a repeated transfer looks for itself. */
+const recentChanges = 100;
 
 /**
  * @typedef {import("./nodes.js").Node} Node
@@ -142,10 +144,40 @@ export class Topic {
     const heir = { owner: readKey(owner), writers: [], anybody: false }, opened = await openSigner(signer);
     if (!isPolicy(heir)) throw new TypeError("a policy has an owner");
     // The writers are those of the version that is replaced, so that a repeat signs the same entry.
-    const kept = await this.#policy(call, true, ifVersion).catch(unsent);
+    const done = id && !ifVersion ? await this.#transferred(call, heir.owner, opened, id).catch(unsent) : null;
+    const kept = done ?? (await this.#policy(call, true, ifVersion).catch(unsent));
     if (kept) return this.#change(call, { ...kept, owner: heir.owner }, opened, kept.version, id);
     if (ifVersion) throw new Refused(`the condition failed: the policy of the topic "${this.name}" has no version ${ifVersion}`, { status: 409, code: "condition_failed" });
     throw new Refused(`there is no topic "${this.name}"`, { status: 404, code: "not_found" });
+  }
+
+  /**
+   * Returns the policy of an earlier transfer with this id, and the version that it has replaced. Or else null.
+   * @param {Call} call
+   * @param {string} owner
+   * @param {OpenSigner} signer
+   * @param {string} id
+   */
+  async #transferred(call, owner, signer, id) {
+    for await (const { page } of this.#pages(call, { changes: true, last: recentChanges }, { fresh: true })) {
+      for (const [i, { policy, digest }] of page.entries.entries()) {
+        const version = page.offset + i;
+        if (policy?.owner !== owner) continue;
+        const message = await this.#message(call, id, `if-version ${version}\n`, join(policyText(policy)));
+        if (toHex(hash(signer.key.bytes, message)) === digest) return { ...policy, version };
+      }
+    }
+    return null;
+  }
+
+  /**
+   * @param {Call} call
+   * @param {string} id
+   * @param {string} condition
+   * @param {Uint8Array} value
+   */
+  async #message(call, id, condition, value) {
+    return join(`abad-entry/v1\ncluster ${await this.#nodes.confirmedID(call).catch(unsent)}\ntopic ${this.name}\nnonce ${id}\n${condition}\n`, value);
   }
 
   /**
@@ -172,7 +204,7 @@ export class Topic {
    */
   async #write(call, value, signer, condition, success, id = toHex(random(16))) {
     const nodes = this.#nodes, writer = signer.key.bytes;
-    const message = join(`abad-entry/v1\ncluster ${await nodes.confirmedID(call).catch(unsent)}\ntopic ${this.name}\nnonce ${id}\n${condition}\n`, value);
+    const message = await this.#message(call, id, condition, value);
     const signed = join(Uint8Array.of(0xff), "abad-entry", writer, await signer.sign(call, message), message);
     const entry = toBase64(signed), digest = toHex(hash(writer, message));
 
