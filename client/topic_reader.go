@@ -12,6 +12,7 @@ import (
 
 	"abad/api"
 	"abad/bft"
+	"abad/coin"
 	"abad/proof"
 )
 
@@ -19,7 +20,8 @@ import (
 type topicReader struct {
 	client  *Client
 	checker proof.TopicChecker
-	fresh   bool // see [Config].Fresh
+	fresh   bool            // see [Config].Fresh
+	claimed *coin.PublicKey // proves the pages if the client has no key for that
 	// mark is the last block on which the pages so far depend. Its era may be a later one in which the log still had it.
 	mark  blockID
 	count uint64 // of the last page
@@ -110,7 +112,9 @@ func (r *topicReader) fetch(ctx context.Context, wait time.Duration) (_ api.Topi
 	j := job{begun: new(c.reports.mark())}
 	var cluster bft.Hash // a proof has its own
 	if checker.Key, err = c.keyOfPages(ctx); err == nil && checker.Key == nil {
-		cluster, err = c.clusterID(ctx)
+		if checker.Key = r.claimed; checker.Key == nil {
+			cluster, err = c.clusterID(ctx)
+		}
 	}
 	var f floor
 	if err == nil && len(c.each) > 1 {

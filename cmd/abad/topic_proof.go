@@ -4,15 +4,14 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"slices"
 
 	"github.com/urfave/cli/v2"
 
 	"abad/api"
 	"abad/client"
-	"abad/coin"
 	"abad/internal/codec"
 	"abad/internal/text"
+	"abad/ledger"
 	"abad/proof"
 )
 
@@ -148,40 +147,29 @@ func getsProofs(c *cli.Context, node *client.Client, name string) bool {
 }
 
 // provingClient returns a client that gets proofs, with a key that a node names: whoever verifies them brings a trusted one.
-// The last proof that an archive has got can be older than the last key that it knows.
 func provingClient(c *cli.Context, node *client.Client, name string) (*client.Client, error) {
-	eras, err := node.Eras(c.Context)
+	key, err := node.ClaimedKey(c.Context, name)
 	if err != nil {
 		return nil, err
 	}
-	for _, era := range slices.Backward(append(eras.Before, api.Era{Key: eras.Key})) {
-		var key *coin.PublicKey
-		if key, err = hexKey(era.Key); err != nil {
-			return nil, fmt.Errorf("the node's key %.200q: %w", era.Key, err)
-		}
-		if node, err = newClientWith(c, client.Config{Key: key, Attempts: 1}); err != nil {
-			return nil, err
-		}
-		if _, err = node.TopicPage(c.Context, api.TopicQuery{Topic: name, Changes: true, Limit: 1}); err == nil {
-			return node, nil
-		}
-		if node.Close(); !ofAnotherKey(err) {
-			break
-		}
-	}
-	return nil, err
+	return newClientWith(c, client.Config{Key: key, Attempts: 1})
+}
+
+// signedHeader returns the header of the block as of which a page is proved.
+func signedHeader(page api.TopicPage) (ledger.BlockHeader, error) {
+	var p proof.TopicProof
+	err := codec.Unmarshal(page.Proof, &p)
+	return p.Head.Header, err
 }
 
 // checkHead refuses a proved page if the cluster.toml shows that a forced restart has dropped its block.
 func (t trust) checkHead(page api.TopicPage) error {
-	var p proof.TopicProof
 	if t.roster == nil || len(page.Proof) == 0 {
 		return nil
-	} else if err := codec.Unmarshal(page.Proof, &p); err != nil {
-		return err
 	}
-	if h := p.Head.Header; h.Epoch > 0 && t.roster.Ended.Of(h.Epoch) > h.Era {
+	h, err := signedHeader(page)
+	if err == nil && h.Epoch > 0 && t.roster.Ended.Of(h.Epoch) > h.Era {
 		return hintf(fmt.Errorf("%w: it is of block %d in era %d, which a forced restart has dropped (step: %s)", proof.ErrInvalid, h.Epoch, h.Era, proof.StepBlock), "get a new proof from a node")
 	}
-	return nil
+	return err
 }
