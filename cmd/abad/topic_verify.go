@@ -184,6 +184,9 @@ func (v verifier) topic(in io.Reader) (err error) {
 		return err
 	case v.IsSet("topic") && !t.Complete && t.Range.IsZero():
 		return hintf(fmt.Errorf("the proof is only of entry %d, and --topic demands the whole topic", last.Number), "abad proof --topic %s prints that proof", t.Name)
+	case v.IsSet("topic") && !a.hasChanges:
+		return hintf(errors.New("the proof lacks the changes of the owner and the writers, which --topic demands"),
+			"abad proof --topic %s %s prints a proof with them", t.Name, rangeFlags(t.Range))
 	case v.given && a.count != 1:
 		return hintf(fmt.Errorf("the proof has %d entries, so it cannot be compared with one value", a.count), "abad proof --topic %s NUMBER proves a single entry", t.Name)
 	case v.given && last.Pruned:

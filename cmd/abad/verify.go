@@ -46,8 +46,8 @@ func verifyCommand() *cli.Command {
 			"are printed as they are checked, so always test the exit code. It is 1 if values are missing from the\n" +
 			"proof, because they may be withheld as well as pruned.\n\n" +
 			"Whoever makes a proof chooses what it covers, so say what you expect. --topic accepts only the proof\n" +
-			"of that whole topic. With --from, --to, --since or --until, the proof must cover that range instead,\n" +
-			"and only its entries are printed.\n\n" +
+			"of that whole topic, with its changes. With --from, --to, --since or --until, the proof must cover that\n" +
+			"range instead, and only its entries are printed.\n\n" +
 			"A transparency log proof requires VALUE or --file, and the log's policy instead of KEY.\n\n" +
 			"Examples:\n   abad verify --key cluster.toml --proof proof.json hello\n" +
 			"   abad verify --key cluster.toml --proof proof.json --file contract.pdf\n" +
