@@ -1,7 +1,9 @@
 package topics
 
 import (
+	"cmp"
 	"context"
+	"fmt"
 
 	"abad/api"
 	"abad/internal/topictree"
@@ -11,6 +13,12 @@ import (
 func (s *Service) Receipts(ctx context.Context, from api.Position, limit int, r Read) (found api.TopicReceipts, err error) {
 	if err := s.Enabled(); err != nil {
 		return found, err
+	}
+	s.mu.Lock()
+	trouble := cmp.Or(s.trouble, s.rebuilding)
+	s.mu.Unlock()
+	if trouble != nil { // the reader of the log goes on without receipts, and must not wait for that
+		return found, fmt.Errorf("%w: %v", ErrUnavailable, trouble)
 	}
 	err = s.read(ctx, s.conf.Reader.Height(), func(v view) error {
 		return r.Turn.run(ctx, func() (err error) { found, err = v.receipts(from, limit, r); return err })

@@ -169,6 +169,10 @@ func (r *rig) servesNothing() {
 			r.t.Errorf("%s: %v, want it to be unavailable", kind, err)
 		}
 	}
+	began := time.Now()
+	if _, err := r.Receipts(ctx, api.Position{}, 1, Read{}); !errors.Is(err, ErrUnavailable) || time.Since(began) > 0 {
+		r.t.Errorf("receipts: %v after %v, want them to be unavailable at once", err, time.Since(began))
+	}
 	if status, _ := r.Status(); status.Trouble == "" {
 		r.t.Error("the status has no trouble")
 	}
