@@ -32,7 +32,8 @@ func logCommand() *cli.Command {
 			"With --topic, a line has an entry's number, time, writer and value, or \"\" pruned if the value is gone.\n" +
 			"The writer is the fingerprint of its key, or its name in --signers. The command checks each writer's\n" +
 			"signature. With --key or several nodes in --api, it also verifies that no entry is missing, out of\n" +
-			"order, or from a key that was not allowed. With --follow, it ends 3 seconds after --until at the latest.\n\n" +
+			"order, or from a key that was not allowed. With --follow, it ends once a block has reached --until,\n" +
+			"or the cluster has been idle for some seconds after that time. It waits for a stalled cluster.\n\n" +
 			"Without --topic, an entry is shown in quotes with the topic that it was sent to. If the node says that\n" +
 			"it does not count there, (refused: ...) or (ignored: ...) follows. With --json, see the field refused.\n\n" +
 			"Examples:\n   abad log\n   abad log --from 12 --limit 100 --json\n   abad log --fresh --last 1\n" +

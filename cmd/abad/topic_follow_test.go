@@ -2,6 +2,7 @@ package main
 
 import (
 	"encoding/json"
+	"fmt"
 	"net/http"
 	"net/http/httptest"
 	"net/http/httputil"
@@ -10,6 +11,7 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"abad/api"
 	"abad/bft"
@@ -49,6 +51,39 @@ func TestForcedRestartRightAfterTheFirstPage(t *testing.T) {
 		json.NewEncoder(w).Encode(status)
 	})
 	fail(t, "log --topic t --follow --timeout 60s --api "+address, `(?s)dropped\n.*a forced restart has dropped`)
+}
+
+// The time --until has long passed when a stalled cluster finishes an earlier block.
+func TestFollowingUntilOutwaitsAStall(t *testing.T) {
+	topicNode(t, nil)
+	succeed(t, "submit --topic t early")
+	succeed(t, "submit --topic t late")
+	until := time.Now().Add(time.Millisecond).Format(time.RFC3339Nano)
+	var refusals atomic.Int64
+	address := inFront(t, func(w http.ResponseWriter, r *http.Request, node http.Handler) {
+		switch {
+		case refusals.Load() >= 2:
+			node.ServeHTTP(w, r)
+		case r.URL.Query().Has("fresh"):
+			refusals.Add(1)
+			w.Header().Set("Content-Type", "application/json")
+			w.WriteHeader(http.StatusServiceUnavailable)
+			fmt.Fprintf(w, `{"error": "too few nodes respond", "code": %q}`, api.CodeNotFresh)
+		case r.URL.Path == "/v1/topics/t":
+			var page api.TopicPage
+			truth := httptest.NewRecorder()
+			node.ServeHTTP(truth, r)
+			json.Unmarshal(truth.Body.Bytes(), &page)
+			page.Height, page.Count, page.Entries = 1, 1, page.Entries[:len(page.Entries)-1]
+			json.NewEncoder(w).Encode(page)
+		default:
+			node.ServeHTTP(w, r)
+		}
+	})
+	said := succeed(t, "log --topic t --follow --limit 2 --timeout 60s --until "+until+" --api "+address)
+	if !strings.Contains(said, " late\n") || strings.Count(said, "may still come") != 1 {
+		t.Error(said)
+	}
 }
 
 func TestFollowingOutwaitsABusyProxy(t *testing.T) {

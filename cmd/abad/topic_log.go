@@ -8,7 +8,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"iter"
 	"slices"
 	"strings"
 	"time"
@@ -131,54 +130,32 @@ func (r *topicReader) show(page *api.TopicPage) error {
 }
 
 // read prints the entries that the topic has now, and returns the last page.
-func (r *topicReader) read(pages iter.Seq2[api.TopicPage, error]) (page api.TopicPage, err error) {
-	for page, err = range pages {
+func (r *topicReader) read(ctx context.Context) (page api.TopicPage, err error) {
+	for page, err = range r.node.TopicPages(ctx, r.query) {
 		if err = cmp.Or(err, r.trust.checkHead(page)); err == nil {
 			err = r.show(&page)
 		}
-		if err != nil || r.done() || page.End() {
+		if err != nil || r.done() {
 			break
 		}
 	}
 	return page, err
 }
 
-// decisionTime is how long after --until a reader waits for blocks of an earlier time. An idle cluster makes no
-// block that could show that the time has come.
-const decisionTime = 3 * time.Second
-
-// follow is like read, and calls caughtUp with its last page. Unless that ends it, it then prints new entries. One reader does
-// both, so that it notices a forced restart in between.
-func (r *topicReader) follow(ctx context.Context, caughtUp func(api.TopicPage) (goOn bool, err error)) error {
-	waiting, cancel := context.WithCancel(ctx)
-	defer cancel()
-	next, stop := iter.Pull2(r.node.FollowTopicPages(waiting, r.query))
-	defer stop()
-	pages := func(yield func(api.TopicPage, error) bool) {
-		for page, err, more := next(); more && yield(page, err); {
-			page, err, more = next()
-		}
-	}
-	last, err := r.read(pages)
-	if err != nil {
-		return err
-	}
-	if goOn, err := caughtUp(last); !goOn || err != nil {
-		return err
-	}
-	if !r.bounds.Until.IsZero() {
-		defer time.AfterFunc(time.Until(r.bounds.Until.Add(decisionTime)), cancel).Stop()
-	}
-	for page, err := range pages {
-		if ctx.Err() == context.Canceled {
+// follow prints the entries that the topic has now, and then new ones. One reader does both, so that it notices a forced
+// restart in between.
+func (r *topicReader) follow(c *cli.Context) error {
+	end, caughtUp := rangeEnd{node: r.node, until: r.bounds.Until, errs: c.App.ErrWriter}, false
+	for page, err := range r.node.FollowTopicPages(c.Context, r.query) {
+		if caughtUp && c.Context.Err() == context.Canceled {
 			return nil // ctrl-C is the normal end
-		} else if waiting.Err() == context.Canceled {
-			_, err := r.read(r.node.TopicPages(ctx, r.query)) // the silence may be that of a node that is down
-			return err
-		} else if err == nil {
+		} else if err = cmp.Or(err, r.trust.checkHead(page)); err == nil {
 			err = r.show(&page)
 		}
-		if err != nil || r.done() {
+		if err == nil && !caughtUp && (r.done() || page.End()) {
+			caughtUp, err = true, r.conclude(c, page, !r.done() && (end.until.IsZero() || time.Now().Before(end.until)))
+		}
+		if err != nil || r.done() || page.End() && end.reached(c.Context, page) {
 			return err
 		}
 	}
@@ -205,14 +182,9 @@ func printTopicLog(c *cli.Context) error {
 		}
 		r := &topicReader{entryPrinter: p, node: node, trust: t, query: q, bounds: bounds, limit: limit}
 		if follow {
-			return outwaitProxy(c, func() error {
-				return r.follow(c.Context, func(page api.TopicPage) (bool, error) {
-					goOn := !r.done() && (bounds.Until.IsZero() || time.Since(bounds.Until) < decisionTime)
-					return goOn, r.conclude(c, page, goOn)
-				})
-			})
+			return outwaitProxy(c, func() error { return r.follow(c) })
 		}
-		page, err := r.read(node.TopicPages(c.Context, q))
+		page, err := r.read(c.Context)
 		if err != nil {
 			return err
 		}
