@@ -21,6 +21,7 @@ type topicReader struct {
 	client  *Client
 	checker proof.TopicChecker
 	fresh   bool            // see [Config].Fresh
+	follows bool            // it goes on after the end of the list
 	claimed *coin.PublicKey // proves the pages if the client has no key for that
 	// mark is the last block on which the pages so far depend. Its era may be a later one in which the log still had it.
 	mark  blockID
@@ -35,6 +36,7 @@ func (c *Client) newTopicReader(q api.TopicQuery) *topicReader {
 func (c *Client) topicPages(ctx context.Context, q api.TopicQuery, wait, atEnd time.Duration) iter.Seq2[api.TopicPage, error] {
 	return func(yield func(api.TopicPage, error) bool) {
 		r, wait := c.newTopicReader(q), wait
+		r.follows = atEnd > 0
 		for {
 			var page api.TopicPage
 			began := time.Now()
@@ -75,7 +77,7 @@ func (r *topicReader) next(ctx context.Context, wait time.Duration) (api.TopicPa
 	era := page.Era
 	if after.Key != nil {
 		era = after.Header.Era
-	} else if r.mark.height > 0 && era != r.mark.era || era == 0 && (r.mark.height > 0 || wait > 0 || !page.End()) {
+	} else if r.mark.height > 0 && era != r.mark.era || era == 0 && (r.mark.height > 0 || r.follows || !page.End()) {
 		status, err := c.status(ctx, "")
 		if err == nil {
 			err = r.checkMark(horizon{[]standing{status.standing}, 1})

@@ -274,3 +274,24 @@ func TestOneNodeCannotChooseTheKeyOfPages(t *testing.T) {
 		t.Errorf("with one node of four: %v", err)
 	}
 }
+
+// Nodes of 0.4.0 name no era in their pages.
+func TestFollowTopicPagesWithoutEras(t *testing.T) {
+	cluster := apitest.StartCluster(t, 1, nil)
+	awaitReady(t, cluster.URLs)
+	c := topicClient(t, client.Config{}, doctoring(t, cluster.URLs[0], http.MethodGet, func(p *api.TopicPage) { p.Era = 0 }))
+	write := func() {
+		if _, err := c.Append(t.Context(), writerNumber(1), topic.Entry{Topic: "audit", Value: []byte("paid")}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	write()
+	for page, err := range c.FollowTopicPages(t.Context(), api.TopicQuery{Topic: "audit"}) {
+		if err != nil {
+			t.Fatal(err)
+		} else if page.Count > 1 {
+			return
+		}
+		write()
+	}
+}
