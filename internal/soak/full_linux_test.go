@@ -133,13 +133,15 @@ func TestPruningNeedsNoFreeByte(t *testing.T) {
 }
 
 // retainLeast makes a home keep as few values as it can.
-func retainLeast(dir string) error {
+func retainLeast(dir string) error { return retain(dir, home.MinRetain) }
+
+func retain(dir string, blocks int) error {
 	path := filepath.Join(dir, "config.toml")
 	data, err := os.ReadFile(path)
 	if err != nil {
 		return err
 	}
-	return os.WriteFile(path, regexp.MustCompile(`(?m)^#? ?retain = .*$`).ReplaceAll(data, fmt.Append(nil, "retain = ", home.MinRetain)), 0o600)
+	return os.WriteFile(path, regexp.MustCompile(`(?m)^#? ?retain = .*$`).ReplaceAll(data, fmt.Append(nil, "retain = ", blocks)), 0o600)
 }
 
 // Under load, all nodes and a follower run out of file descriptors, inodes or bytes at once. None exits, they say why, and they

@@ -20,7 +20,7 @@ import (
 )
 
 // Each topic's last entry among the blocks that may be pruned is kept whole, in a database beside the index. An entry replaces the
-// one before it only when its own block is about to go. So the value is also there for a proof of an older head, and after a
+// one before it only when its own block may be pruned. So the value is also there for a proof of an older head, and after a
 // forced restart has dropped its successor.
 //
 // A kept entry is served only for a record with its digest, and only if its signature is good. So nothing here is trusted, and
@@ -92,6 +92,18 @@ func openValues(dir string) (currentValues, error) {
 		err = c.salvage(aside)
 	}
 	return c, err
+}
+
+// readSwept is [currentValues.swept] without a write, which opening the database would need.
+func readSwept(dir string) (swept, error) {
+	readOnly := options
+	readOnly.ReadOnly, readOnly.Strict = true, options.Strict|opt.StrictJournal
+	db, err := openDatabaseWith(filepath.Join(dir, valuesDir), true, &readOnly)
+	if err != nil {
+		return swept{}, err
+	}
+	defer db.close()
+	return currentValues{db}.swept()
 }
 
 func exists(path string) bool {

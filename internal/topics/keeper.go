@@ -18,7 +18,7 @@ import (
 	"abad/topic"
 )
 
-// The keeper sweeps the journal just ahead of the pruner, and copies each topic's last entry from the log. So an entry costs nothing
+// The keeper sweeps the journal ahead of the pruner, and copies each topic's last entry from the log. So an entry costs nothing
 // when it is written, and nothing at all where no block is pruned. An entry whose block is not here is wanted from the peers,
 // whatever the cause: a state transfer, damage, or a time without the keeper.
 
@@ -26,7 +26,8 @@ const (
 	// sweepPause is the least time between two sweeps that have caught up, since each syncs the disk. The keeper looks for work
 	// at least every idlePause.
 	sweepPause, idlePause = 50 * time.Millisecond, time.Second
-	// valuesPatience is how long readiness waits for wanted values without good progress. A faulty peer may be as slow as it likes.
+	// valuesPatience is how long readiness waits for wanted values, besides the time that [leastSupply] allows for those that
+	// arrive. A faulty peer may be as slow as it likes.
 	valuesPatience = time.Minute
 )
 
@@ -51,8 +52,6 @@ type keeper struct {
 	imported bool
 	sources  []source // one for each peer
 	next     int      // of the sources
-
-	wantedSince time.Time // the last value was wanted
 }
 
 // keepValues runs until ctx ends. Whatever fails, it tries again.
@@ -70,6 +69,8 @@ func (s *Service) keepValues(ctx context.Context) {
 		values, err := openValues(dir)
 		if err == nil {
 			err = s.keepOpen(ctx, values)
+		} else if stored, failed := readSwept(dir); failed == nil { // a full disk is pruned although the database does not open
+			s.update(func() { s.keeping.swept = stored })
 		}
 		damaged := errors.Is(err, errValuesDamaged)
 		if damaged {
@@ -243,7 +244,8 @@ func (k *keeper) sweepTo(v view, target uint64) error {
 	if now.Last, err = v.hashBefore(now.Records); err != nil {
 		return err
 	}
-	if now.Records > first { // a log without entries needs no database
+	// A log without entries needs no database. The height alone is worth a write, for a start on a full disk.
+	if now.Records > first || v.Records > 0 && logstore.HasRoom(k.conf.Store) {
 		k.values.setSwept(now)
 	}
 	return k.commit(now)
@@ -297,6 +299,15 @@ func (k *keeper) awaitUntil(deadline time.Time) {
 	k.keeping.awaited = deadline
 }
 
+// awaitLonger adds to a wait that has not ended.
+func (k *keeper) awaitLonger(more time.Duration) {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	if left := time.Until(k.keeping.awaited); left > 0 {
+		k.keeping.awaited = time.Now().Add(min(left+more, valuesPatience))
+	}
+}
+
 // keptUpTo returns the last block up to a height whose current values are safe, if the journal has so many records up to there.
 // It has the keeper get further.
 func (s *Service) keptUpTo(height, records uint64) uint64 {
@@ -315,14 +326,16 @@ func (s *Service) keptUpTo(height, records uint64) uint64 {
 func (s *Service) AwaitsValues() bool {
 	lacking := s.conf.Reader.Lacking().Last()
 	s.mu.Lock()
-	defer s.mu.Unlock()
-	k := &s.keeping
-	if s.conf.PruneCurrent || s.shown == nil || s.shown.unchecked || k.trouble != nil {
+	k, v := s.keeping, s.shown
+	if s.mu.Unlock(); s.conf.PruneCurrent || v == nil || v.unchecked || k.trouble != nil {
 		return false
 	}
-	if k.swept.Height < min(lacking, s.shown.height) && k.swept.Records < s.shown.Records {
-		pace.Wake(s.sweep)
-		return true
+	if k.swept.Height < min(lacking, v.height) && k.swept.Records < v.Records {
+		// Blocks without entries are pruned ahead of the sweep.
+		if next, err := v.state.record(topictree.Journal, k.swept.Records); err != nil || next.Block <= lacking {
+			pace.Wake(s.sweep)
+			return true
+		}
 	}
 	return time.Now().Before(k.awaited)
 }

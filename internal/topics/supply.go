@@ -84,10 +84,11 @@ func (s *Service) valueAt(v view, place uint64, log *logstore.Cursor) ([]byte, e
 
 // source is how far a peer has been asked for the wanted values. Each has its own pass through them, so none can hold up another.
 type source struct {
-	from   uint64    // the place with which its pass continues
-	due    time.Time // of the next request
-	asked  bool      // its pass has ended, or it has long failed, since a value was last wanted
-	pauses pace.Backoff
+	from    uint64    // the place with which its pass continues
+	due     time.Time // of the next request
+	failing time.Time // since when its requests fail; zero: the last one has not
+	asked   bool      // its pass has ended, or it has long failed, since a value was last wanted
+	pauses  pace.Backoff
 }
 
 // rest ends the requests to a peer for a while.
@@ -99,7 +100,6 @@ func (p *source) rest(longest time.Duration) {
 // askAnew is for a newly wanted value.
 func (k *keeper) askAnew() {
 	clear(k.sources)
-	k.wantedSince = time.Now()
 	k.awaitUntil(time.Now().Add(valuesPatience))
 }
 
@@ -116,9 +116,7 @@ func (k *keeper) fetchValues(ctx context.Context, v view) (busy bool, err error)
 	for range k.sources {
 		if !time.Now().Before(k.sources[k.next].due) {
 			fast, err := k.askSource(ctx, v, k.next)
-			if fast {
-				k.awaitUntil(time.Now().Add(valuesPatience))
-			} else {
+			if !fast {
 				k.next = (k.next + 1) % len(k.sources)
 			}
 			return true, errors.Join(err, k.values.flush())
@@ -147,13 +145,20 @@ func (k *keeper) askSource(ctx context.Context, v view, peer int) (fast bool, er
 	defer cancel()
 	answer, failed := k.conf.AskValues(asking, k.conf.Peers[peer], places)
 	if failed != nil || len(answer) == 0 || len(answer) > len(places) {
-		p.asked = p.asked || time.Since(k.wantedSince) >= failingPatience
+		if p.failing.IsZero() {
+			p.failing = began
+		}
+		p.asked = p.asked || time.Since(p.failing) >= failingPatience
 		p.rest(failedAskPause)
 		return false, nil
 	}
-	p.from = places[len(answer)-1] + 1
-	supplied := k.takeValues(places, records, answer)
-	return time.Duration(supplied)*time.Second > time.Since(began)*leastSupply, nil
+	p.from, p.failing = places[len(answer)-1]+1, time.Time{}
+	worth := time.Duration(k.takeValues(places, records, answer)) * time.Second / leastSupply
+	if worth == 0 && len(answer) < len(places) { // or a faulty peer could have the same records read without a pause
+		p.due = time.Now().Add(firstAskPause)
+	}
+	k.awaitLonger(worth)
+	return worth > time.Since(began), nil
 }
 
 // stillWanted returns those of some places whose slots lack their entries, with their records. It forgets the others.
