@@ -39,7 +39,7 @@ var unserved = map[string][]string{
 var withoutTopics = []string{"fb49bce", "112e69c", "34f4a9c", "9eec08b"}
 
 // topicMethods say how to upgrade from those.
-var topicMethods = []string{"Append", "AppendSigned", "TopicPage", "TopicPages", "Entries", "FollowTopic", "FollowTopicPages", "Topic", "Topics", "RawTopicRecords", "Last", "SetWriters", "Transfer", "ProveTopic"}
+var topicMethods = []string{"Append", "AppendSigned", "TopicPage", "TopicPages", "Entries", "FollowTopic", "FollowTopicPages", "Topic", "Topics", "RawTopicRecords", "ClaimedKey", "Last", "SetWriters", "Transfer", "ProveTopic"}
 
 // Nodes and clients are updated one after the other. So if a node of a release does not know something in a request,
 // the client asks again without it.
