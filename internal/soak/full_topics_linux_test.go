@@ -15,8 +15,8 @@ import (
 	"abad/topic"
 )
 
-// The retention is lowered on full disks. The node has pruned before, so it has copied the current values, and needs no free byte.
-// The follower has not, and needs a little room.
+// The retention is lowered on full disks. The node has pruned before, so it has copied the current values.
+// The follower has not, and takes the room from its spare file.
 func TestAFullDiskWithTopicsIsPruned(t *testing.T) {
 	tier.Slow(t)
 	if os.Getenv(programEnv) == "" {
@@ -29,7 +29,7 @@ func TestAFullDiskWithTopicsIsPruned(t *testing.T) {
 	if err := retain(m.nodes[0].home, home.MinRetain+3*values); err != nil {
 		t.Fatal(err)
 	}
-	both, left := []*cluster{m.cluster, f}, []int64{0, 8 << 20}
+	both := []*cluster{m.cluster, f}
 	var disks []testDisk
 	for _, c := range both {
 		disks = append(disks, mountDisk(t, filepath.Join(c.nodes[0].home, home.DataDir), 1000))
@@ -62,8 +62,15 @@ func TestAFullDiskWithTopicsIsPruned(t *testing.T) {
 	})
 	f.logUpTo(0, last.Block)
 	for i, c := range slices.Backward(both) {
+		c.poll("the spare file", func() error {
+			info, err := os.Stat(filepath.Join(c.nodes[0].home, home.DataDir, valuesDir+".spare"))
+			if err == nil && info.Size() < 8<<20 {
+				err = fmt.Errorf("it has %d bytes", info.Size())
+			}
+			return err
+		})
 		c.stop(0)
-		disks[i].leaveBytes(left[i])
+		disks[i].leaveBytes(0)
 		if err := retainLeast(c.nodes[0].home); err != nil {
 			t.Fatal(err)
 		}
@@ -71,7 +78,7 @@ func TestAFullDiskWithTopicsIsPruned(t *testing.T) {
 	for i, c := range slices.Backward(both) {
 		c.start(0)
 		c.poll("the space of pruned values", func() error {
-			if free := disks[i].freeBytes(); free < left[i]+values*size*3/4 {
+			if free := disks[i].freeBytes(); free < values*size*3/4 || c.status(0).First <= last.Block-home.MinRetain-values {
 				return fmt.Errorf("%d bytes are free: %+v", free, c.status(0).Topics)
 			}
 			return nil

@@ -50,6 +50,7 @@ type keeper struct {
 	values   currentValues
 	swept    swept
 	imported bool
+	spared   bool     // the spare file was made since the disk was last low
 	sources  []source // one for each peer
 	next     int      // of the sources
 }
@@ -58,7 +59,7 @@ type keeper struct {
 func (s *Service) keepValues(ctx context.Context) {
 	dir := s.conf.Dir
 	if s.conf.PruneCurrent {
-		err := errors.Join(os.RemoveAll(filepath.Join(dir, valuesDir)), os.RemoveAll(filepath.Join(dir, damagedValuesDir)), s.dropBackedUpValues())
+		err := errors.Join(os.RemoveAll(filepath.Join(dir, valuesDir)), os.RemoveAll(filepath.Join(dir, damagedValuesDir)), dropSpare(dir), s.dropBackedUpValues())
 		if err != nil {
 			s.conf.Log.Warn("cannot delete the current values of topics", "err", err)
 		}
@@ -156,8 +157,15 @@ func (k *keeper) step(ctx context.Context) (busy bool, err error) {
 		}
 	}
 	if room < store.RoomAmple {
+		k.spared = false
 		k.awaitUntil(time.Time{})
 		return false, nil
+	}
+	if !k.spared && v.Records > 0 && v.height > spareFrom {
+		k.spared = true
+		if err := makeSpare(k.conf.Dir); err != nil {
+			k.conf.Log.Warn("cannot reserve room for the current values of topics", "err", err)
+		}
 	}
 	return k.fetchValues(ctx, *v)
 }

@@ -285,7 +285,13 @@ func (s *Service) Prunable(height uint64) uint64 {
 	if height = s.recordedUpTo(height, durable, lost); blind { // the keeper has no records to go by, and will ask the peers
 		return height
 	}
-	return max(s.keptUpTo(height, durable.Records), min(height, s.lastWithout()))
+	kept := max(s.keptUpTo(height, durable.Records), min(height, s.lastWithout()))
+	if kept < height {
+		if room, _ := s.conf.Store.Room(); room == store.RoomNone {
+			_ = dropSpare(s.conf.Dir) // the keeper tells of a disk that stays full
+		}
+	}
+	return kept
 }
 
 // recordedUpTo returns the last block up to a height that is not needed for its records.
