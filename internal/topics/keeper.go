@@ -162,12 +162,20 @@ func (k *keeper) step(ctx context.Context) (busy bool, err error) {
 		return false, nil
 	}
 	if !k.spared && v.Records > 0 && v.height > spareFrom {
-		k.spared = true
-		if err := makeSpare(k.conf.Dir); err != nil {
-			k.conf.Log.Warn("cannot reserve room for the current values of topics", "err", err)
-		}
+		k.reserveRoom()
 	}
 	return k.fetchValues(ctx, *v)
+}
+
+// reserveRoom adds to the spare file. A failure ends that, and nothing else.
+func (k *keeper) reserveRoom() {
+	whole, err := growSpare(k.conf.Dir)
+	if err != nil {
+		k.conf.Log.Warn("cannot reserve room for the current values of topics", "err", err)
+	}
+	if k.spared = whole || err != nil; !k.spared {
+		pace.Wake(k.sweep)
+	}
 }
 
 // checkSwept begins the sweep anew if the journal is shorter than it was, or another one, as after a forced restart.

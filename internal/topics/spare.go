@@ -3,6 +3,7 @@ package topics
 import (
 	"crypto/rand"
 	"errors"
+	"io"
 	"os"
 	"path/filepath"
 )
@@ -15,22 +16,23 @@ const (
 	spareFile = valuesDir + ".spare"
 	// spareBytes has room for one step of the sweep, and the files of a new database.
 	spareBytes = 2 * flushBytes
+	// spareStep is written at a time. The whole file at once would delay the next sync of the log.
+	spareStep = 128 << 10
 	// spareFrom is the height from which a log can be pruned.
 	spareFrom = 512
 )
 
-// makeSpare writes the file unless it is whole. Its bytes are random, because a file system may compress.
-func makeSpare(dir string) error {
-	path := filepath.Join(dir, spareFile)
-	if info, err := os.Stat(path); err == nil && info.Size() == spareBytes {
-		return nil
+// growSpare adds a step to the file, unless it is whole. Its bytes are random, because a file system may compress.
+func growSpare(dir string) (whole bool, err error) {
+	f, err := os.OpenFile(filepath.Join(dir, spareFile), os.O_WRONLY|os.O_CREATE, 0o600)
+	if err != nil {
+		return false, err
 	}
-	data := make([]byte, spareBytes)
-	rand.Read(data) // never fails
-	if err := os.WriteFile(path, data, 0o600); err != nil {
-		return errors.Join(err, dropSpare(dir))
+	size, err := f.Seek(0, io.SeekEnd)
+	if err == nil && size < spareBytes {
+		_, err = io.CopyN(f, rand.Reader, spareStep)
 	}
-	return nil
+	return size >= spareBytes, errors.Join(err, f.Close())
 }
 
 func dropSpare(dir string) error { return os.RemoveAll(filepath.Join(dir, spareFile)) }
