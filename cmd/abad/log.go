@@ -39,7 +39,7 @@ func logCommand() *cli.Command {
 			"Examples:\n   abad log\n   abad log --from 12 --limit 100 --json\n   abad log --fresh --last 1\n" +
 			"   abad log --follow --last 10 --time\n   abad log --topic audit --follow\n" +
 			"   abad log --topic audit --since 7d --writer hr.pub --key cluster.toml\n" +
-			"   abad log --topic audit --since 2027-01-01 --until 2027-02-01 --signers allowed_signers",
+			"   abad log --topic audit --since 2027-01-01 --until 2027-02-01 \\\n      --signers allowed_signers",
 		Flags: []cli.Flag{
 			apiFlag(),
 			&cli.StringFlag{Name: "from", Value: "1", Usage: "start at `BLOCK`, or at BLOCK.INDEX; with --topic, at the entry with this number"},

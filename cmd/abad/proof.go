@@ -22,7 +22,7 @@ func proofCommand() *cli.Command {
 		Name:  "proof",
 		Usage: "print the inclusion proof of a value",
 		UsageText: "abad proof [OPTIONS] ID\nabad proof [OPTIONS] BLOCK.INDEX\nabad proof [OPTIONS] --topic NAME [NUMBER]\n" +
-			"abad proof [OPTIONS] --topic NAME [--from NUMBER | --since TIME] [--to NUMBER | --until TIME | --limit N]",
+			"abad proof [OPTIONS] --topic NAME [--from NUMBER | --since TIME]\n   [--to NUMBER | --until TIME | --limit N]",
 		Description: "Prints the proof as JSON. Anyone who has the proof and the cluster's public key can check it offline\n" +
 			"with abad verify. With --key, the proof is verified before it is printed. The proof of a sealed\n" +
 			"value includes its opening, which reveals the plaintext.\n\n" +
@@ -36,7 +36,7 @@ func proofCommand() *cli.Command {
 			"transparency log tools can verify. These proofs do not contain the value.\n\n" +
 			"Examples:\n   abad proof 1f0e...9c > proof.json\n   abad proof --key cluster.toml --at 12.3\n" +
 			"   abad proof --api 7700 --format tlog 1f0e...9c > value.tlog-proof\n   abad proof --topic audit > audit.proof\n" +
-			"   abad proof --topic audit --since 2027-01-01 --until 2027-02-01 > january.proof",
+			"   abad proof --topic audit --since 2027-01-01 --until 2027-02-01 >jan.proof",
 		Flags: []cli.Flag{
 			apiFlag(), keyFlag(), freshFlag(), topicFlag("prove the topic `NAME`, a range of it, or one of its entries"),
 			fromFlag(), toFlag(), sinceFlag(), untilFlag(),

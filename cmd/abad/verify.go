@@ -32,7 +32,7 @@ func verifyCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "verify",
 		Usage:     "verify a proof offline",
-		UsageText: "abad verify (--key KEY | --cluster FILE) --proof FILE [OPTIONS] [VALUE | --file FILE]\nabad verify --policy FILE --proof FILE [--json] (VALUE | --file FILE)",
+		UsageText: "abad verify (--key KEY | --cluster FILE) --proof FILE [OPTIONS]\n   [VALUE | --file FILE]\nabad verify --policy FILE --proof FILE [--json] (VALUE | --file FILE)",
 		Description: "KEY is the cluster's public key (192 hexadecimal digits) or its cluster.toml. Get it from a source\n" +
 			"that you trust, not from the node that supplied the proof. If you pass VALUE, it must match the\n" +
 			"value in the proof. Without VALUE, the verified value is printed. For a sealed value this is the\n" +
@@ -52,7 +52,7 @@ func verifyCommand() *cli.Command {
 			"Examples:\n   abad verify --key cluster.toml --proof proof.json hello\n" +
 			"   abad verify --key cluster.toml --proof proof.json --file contract.pdf\n" +
 			"   abad verify --key cluster.toml --proof audit.proof --topic audit\n" +
-			"   abad verify --cluster cluster.toml --proof january.proof --topic audit --since 2027-01-01 --until 2027-02-01\n" +
+			"   abad verify --cluster cluster.toml --proof jan.proof --topic audit \\\n      --since 2027-01-01 --until 2027-02-01\n" +
 			"   abad verify --policy policy --proof app.tlog-proof --file app.tar.gz\n" +
 			"   abad decision launch --json | abad verify --key cluster.toml --proof - yes",
 		Flags: []cli.Flag{
