@@ -451,30 +451,37 @@ func TestABackupHasTheValuesOfItsHeight(t *testing.T) {
 	})
 }
 
+// onDiskThatFills gives a rig a new store, and returns what puts its disk below the minimum, and above. The rig must be stopped.
+func (r *rig) onDiskThatFills() (fill, free func()) {
+	dir := testnet.StoreDir(r.t)
+	open := func(minFree uint64) {
+		disk, err := store.Open(dir, store.Options{MinFree: minFree})
+		must(r.t, err)
+		r.t.Cleanup(func() { disk.Close() })
+		r.config.Store = disk
+		r.config.Reader = logstore.NewReader(logstore.ReaderConfig{Store: disk, Keys: r.config.Keys, Height: disk.Height, Wait: r.grown.Wait})
+	}
+	r.restart(func() { open(0) })
+	reopen := func(share uint64) {
+		space, err := system.FreeSpace(dir)
+		must(r.t, err, r.config.Store.Close())
+		open(share * space)
+	}
+	return func() { reopen(2) }, func() { reopen(0) }
+}
+
 // Pruning is what frees the disk, so the values are copied although it is full, but only for the next blocks.
 func TestAFullDiskIsPrunedWithItsCurrentValues(t *testing.T) {
 	tier.Slow(t)
 	testnet.Bubble(t, func(t *testing.T) {
 		r := newRig(t)
-		dir := testnet.StoreDir(t)
-		open := func(minFree uint64) {
-			disk, err := store.Open(dir, store.Options{MinFree: minFree})
-			must(t, err)
-			t.Cleanup(func() { disk.Close() })
-			r.config.Store = disk
-			r.config.Reader = logstore.NewReader(logstore.ReaderConfig{Store: disk, Keys: r.config.Keys, Height: disk.Height, Wait: r.grown.Wait})
-		}
-		r.restart(func() { open(0) })
+		fill, _ := r.onDiskThatFills()
 		for i := range 2 * flushBytes / topic.MaxCurrent {
 			r.grow(r.entry(fmt.Sprint("large/", i), string(make([]byte, topic.MaxCurrent))))
 		}
 		register(1, r)
 		rest()
-		r.restart(func() {
-			free, err := system.FreeSpace(dir)
-			must(t, err, r.config.Store.Close())
-			open(2 * free)
-		})
+		r.restart(fill)
 		height := r.config.Store.Height()
 		r.Prunable(height)
 		if rest(); r.Prunable(height) == height {
@@ -482,5 +489,53 @@ func TestAFullDiskIsPrunedWithItsCurrentValues(t *testing.T) {
 		}
 		r.pruneAll()
 		r.hasRegistered(1)
+	})
+}
+
+// No peer has the values, and without an index nothing says which ones are current.
+func TestAnIndexWithoutRoomLetsNoCurrentValueGo(t *testing.T) {
+	for name, keep := range map[string]uint64{"a whole log": 1, "a pruned log": 0} {
+		inBubble(t, name, func(t *testing.T) {
+			r := newRig(t)
+			fill, free := r.onDiskThatFills()
+			r.grow(r.entry("early", "1"))
+			rest()
+			r.prune(keep)
+			register(3, r)
+			rest()
+			r.restart(func() { fill(); r.moveAside() })
+			for range 20 {
+				r.prune(0)
+			}
+			r.restart(free)
+			r.pruneAll()
+			r.hasRegistered(3)
+		})
+	}
+}
+
+// The index has its records from the damaged one, and the disk fills before the cluster has signed them.
+func TestAnUncheckedIndexOnAFullDiskKeepsTheCurrentValues(t *testing.T) {
+	testnet.Bubble(t, func(t *testing.T) {
+		r := newRig(t)
+		fill, free := r.onDiskThatFills()
+		r.grow(r.entry("early", "1"))
+		rest()
+		r.prune(0)
+		r.silent.Store(true)
+		r.grow(r.entry("unsigned", "1"))
+		rest()
+		r.Prunable(2)
+		rest()
+		r.drop(2)
+		r.restart(r.moveAside)
+		register(3, r)
+		rest()
+		r.servesNothing()
+		r.restart(fill)
+		r.pruneAll()
+		r.silent.Store(false)
+		r.restart(free)
+		r.hasRegistered(3)
 	})
 }

@@ -136,7 +136,9 @@ func (k *keeper) step(ctx context.Context) (busy bool, err error) {
 	if k.keeping.exports > 0 {
 		due = 0
 	}
-	if k.mu.Unlock(); v == nil || v.unchecked {
+	k.mu.Unlock()
+	room, _ := k.conf.Store.Room()
+	if v == nil || v.unchecked && room >= store.RoomAmple { // a disk that runs low is pruned by unchecked records too
 		return false, nil
 	}
 	defer func() { err = v.explain(err) }()
@@ -149,7 +151,6 @@ func (k *keeper) step(ctx context.Context) (busy bool, err error) {
 		}
 	}
 	// A disk that runs low takes no more than lets the pruner go on.
-	room, _ := k.conf.Store.Room()
 	target := min(max(due, lacking), v.height)
 	if k.swept.Height < target && (room >= store.RoomAmple || k.swept.Height <= lacking) {
 		if err := k.sweepTo(*v, target); err != nil || k.swept.Height < target {

@@ -280,12 +280,16 @@ func (s *Service) Prunable(height uint64) uint64 {
 	}
 	s.mu.Lock()
 	durable, lost := s.durable, errors.Is(s.trouble, errNoSource) || s.fetching
-	blind := s.shown == nil && lost || s.shown != nil && s.shown.unchecked
+	blind, known, offered := s.shown == nil && lost, s.known, s.offered
 	s.mu.Unlock()
 	if height = s.recordedUpTo(height, durable, lost); blind { // the keeper has no records to go by, and will ask the peers
 		return height
 	}
-	kept := max(s.keptUpTo(height, durable.Records), min(height, s.lastWithout()))
+	records, safe := durable.Records, s.lastWithout()
+	if height > durable.Height && !lost { // a rebuild has no room to find the current values, so they must be at a peer
+		records, safe = known, max(safe, offered)
+	}
+	kept := max(s.keptUpTo(height, records), min(height, safe))
 	if kept < height {
 		if room, _ := s.conf.Store.Room(); room == store.RoomNone {
 			_ = dropSpare(s.conf.Dir) // the keeper tells of a disk that stays full
