@@ -37,6 +37,13 @@ func TestOpeningAClientRepeatsNoSecret(t *testing.T) {
 		check("the path", secret, err)
 		_, err = client.New(client.Config{URL: secret})
 		check("the URL", secret, err)
+		_, err = abad.Open(secret, abad.Options{})
+		check("the home", secret, err)
+		check("the home to run", secret, abad.Run(t.Context(), secret, 0, abad.Options{}, nil))
+		check("the home to recover", secret, abad.Recover(t.Context(), secret))
+		check("a follower's roster", secret, abad.Follow(t.Context(), abad.FollowConfig{Dir: t.TempDir(), Roster: secret}, abad.Options{}))
+		_, err = client.ParsePosition(secret)
+		check("a position", secret, err)
 		if err := os.WriteFile(saved, []byte(secret), 0o600); err != nil {
 			t.Fatal(err)
 		}

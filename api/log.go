@@ -24,6 +24,9 @@ func ParsePosition(text string) (Position, error) {
 	block, err1 := strconv.ParseUint(height, 10, 64)
 	at, err2 := strconv.ParseUint(index, 10, 64)
 	if err1 != nil || err2 != nil {
+		if len(text) >= 32 { // it may be a key or a token in the wrong place
+			return Position{}, fmt.Errorf("a text of %d bytes is not a position like 12 or 12.3", len(text))
+		}
 		return Position{}, fmt.Errorf("%q is not a position like 12 or 12.3", text)
 	}
 	return Position{block, at}, nil

@@ -53,6 +53,7 @@ import (
 	"abad/bft"
 	"abad/coin"
 	"abad/internal/system"
+	"abad/internal/text"
 	"abad/net"
 )
 
@@ -154,11 +155,14 @@ func Load(dir string) (*Home, error) {
 
 // noHome is the error for a directory without a file that every home has.
 func noHome(dir, file string) error {
+	if _, err := os.Stat(dir); err != nil && text.MayBePrivateKey(dir) {
+		return errors.New("there is no such directory, and its name looks like a private key")
+	}
 	if err := system.Reachable(filepath.Join(dir, file)); err != nil {
 		return err
 	}
 	if _, err := os.Stat(dir); errors.Is(err, fs.ErrNotExist) {
-		return fmt.Errorf("there is no directory %s", dir)
+		return fmt.Errorf("there is no directory %s", text.Redact(dir))
 	}
 	if IsFollower(dir) {
 		return fmt.Errorf("%s is the home of a follower, not of a node: it has no member keys", dir)
@@ -252,6 +256,9 @@ func (h *Home) useCoinKey(path string, data []byte) error {
 // LoadWithoutShare reads the home of a node that has lost its share of the threshold key. CoinKey
 // is nil.
 func LoadWithoutShare(dir string) (*Home, error) {
+	if !exists(dir) {
+		return nil, noHome(dir, ClusterFile)
+	}
 	h := &Home{Dir: dir}
 	for _, step := range []func() error{h.checkFormats, h.loadRoster, h.loadNodeKey, h.loadConfig, h.checkData} {
 		if err := step(); err != nil {
