@@ -50,7 +50,7 @@ type keeper struct {
 	values   currentValues
 	swept    swept
 	imported bool
-	spared   bool     // the spare file was made since the disk was last low
+	noSpare  bool     // the spare file could not be made since the disk was last low
 	sources  []source // one for each peer
 	next     int      // of the sources
 }
@@ -158,23 +158,23 @@ func (k *keeper) step(ctx context.Context) (busy bool, err error) {
 		}
 	}
 	if room < store.RoomAmple {
-		k.spared = false
+		k.noSpare = false
 		k.awaitUntil(time.Time{})
 		return false, nil
 	}
-	if !k.spared && v.Records > 0 && v.height > spareFrom {
+	if !k.noSpare && v.Records > 0 && v.height > spareFrom {
 		k.reserveRoom()
 	}
 	return k.fetchValues(ctx, *v)
 }
 
-// reserveRoom adds to the spare file. A failure ends that, and nothing else.
+// reserveRoom adds to the spare file, which the pruner may delete at any time. A failure ends that, and nothing else.
 func (k *keeper) reserveRoom() {
 	whole, err := growSpare(k.conf.Dir)
 	if err != nil {
 		k.conf.Log.Warn("cannot reserve room for the current values of topics", "err", err)
 	}
-	if k.spared = whole || err != nil; !k.spared {
+	if k.noSpare = err != nil; !whole && !k.noSpare {
 		pace.Wake(k.sweep)
 	}
 }

@@ -154,3 +154,22 @@ func TestPruningWaitsUntilValuesCanBeStored(t *testing.T) {
 		}
 	})
 }
+
+// The pruner can give the file up at a time when the keeper does not see the full disk, as while the index is closed.
+func TestTheSpareFileReturns(t *testing.T) {
+	tier.Slow(t)
+	testnet.Bubble(t, func(t *testing.T) {
+		r := newRig(t)
+		register(1, r)
+		for range spareFrom {
+			r.grow()
+		}
+		for _, when := range []string{"at first", "after it was used"} {
+			rest()
+			if info, err := os.Stat(r.path(spareFile)); err != nil || info.Size() != spareBytes {
+				t.Fatalf("%s it is not whole: %v", when, err)
+			}
+			must(t, dropSpare(r.config.Dir))
+		}
+	})
+}
