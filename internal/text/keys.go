@@ -19,13 +19,14 @@ const (
 
 var (
 	// keyMark matches private keys as text: PEM, OpenPGP, PuTTY, age, OpenSSH's binary format and JSON Web Keys.
-	keyMark = regexp.MustCompile(`(?:PRIVATE KEY|KEY SHARE)(?: BLOCK)? ?----|PuTTY-User-Key-File|AGE-SECRET-KEY-|openssh-key-v1\x00|"d\\?" ?: ?\\?"[\w-]{43}`)
+	keyMark = regexp.MustCompile(`(?:PRIVATE(?: |\+|%20)KEY|KEY SHARE)(?: BLOCK)? ?----|PuTTY-User-Key-File|AGE-SECRET-KEY-|openssh-key-v1\x00|["']d\\?["'] ?: ?\\?["'][\w-]{43}`)
 	// keyDER matches the start of PKCS #8, PKCS #1 and SEC 1 in hexadecimal: a sequence, a version, and the next tag.
 	keyDER = regexp.MustCompile(`^30(?:[2-7].|81..|82....)02010[01](?:30(?:05|0d|1.)06|028[12]|04[234])`)
 
-	secretRun = regexp.MustCompile(`[\w+/=-]{20,}`)
+	secretRun = regexp.MustCompile(`[\w+/=%-]{20,}`)
 	digitRun  = regexp.MustCompile(`[A-Za-z0-9+/]{40,}`)
-	byteList  = regexp.MustCompile(`^\W*(?:\d{1,3}, ?){31,63}\d{1,3}\W*$`)
+	byteList  = regexp.MustCompile(`^\D*(?:\d{1,3}[, ]\s*){31,63}\d{1,3}\W*$`)
+	keyType   = regexp.MustCompile(`^(?i:ed25519):`)
 	lineBreak = strings.NewReplacer(`\n`, "", `\r`, "", "\n", "", "\r", "", " ", "", "\t", "", ":", "", "-", "+", "_", "/")
 )
 
@@ -58,7 +59,7 @@ func MayBePrivateKey(text string) bool {
 	if IsPrivateKey(text) {
 		return true
 	}
-	if text = Unquote(text); len(text) > maxKey {
+	if text = keyType.ReplaceAllString(Unquote(text), ""); len(text) > maxKey {
 		return false
 	}
 	data, err := Hex(text)

@@ -1,11 +1,16 @@
 package text_test
 
 import (
+	"crypto/ed25519"
 	"crypto/sha256"
 	"encoding/base64"
+	"encoding/pem"
 	"fmt"
+	"net/url"
 	"strings"
 	"testing"
+
+	"golang.org/x/crypto/ssh"
 
 	"abad/internal/text"
 )
@@ -32,5 +37,38 @@ func TestWithhold(t *testing.T) {
 	}
 	if got := text.Redact(message); got != message {
 		t.Errorf("a stranger could tell that this is withheld: %s", got)
+	}
+}
+
+// Each form has its own key, so that hiding one does not hide another.
+func TestWithholdKeysAsProgramsPrintThem(t *testing.T) {
+	digits := base64.StdEncoding.EncodeToString
+	for name, form := range map[string]func(seed []byte) (given, secret string){
+		"Go's bytes": func(seed []byte) (string, string) { return fmt.Sprint(seed), fmt.Sprint(seed) },
+		"Node's Buffer": func(seed []byte) (string, string) {
+			list := strings.ReplaceAll(fmt.Sprint(seed), " ", ",")
+			return `{"type":"Buffer","data":` + list + "}", list
+		},
+		"Python's dict": func(seed []byte) (string, string) {
+			d := base64.RawURLEncoding.EncodeToString(seed)
+			return "{'kty': 'OKP', 'crv': 'Ed25519', 'd': '" + d + "'}", d
+		},
+		"with its type": func(seed []byte) (string, string) { return "ed25519:" + digits(seed), digits(seed) },
+		"in a URL": func(seed []byte) (string, string) {
+			block, _ := ssh.MarshalPrivateKey(ed25519.NewKeyFromSeed(seed), "")
+			escaped := url.QueryEscape(string(pem.EncodeToMemory(block)))
+			return escaped, escaped[40 : len(escaped)-40]
+		},
+	} {
+		seed := sha256.Sum256([]byte(name))
+		given, secret := form(seed[:])
+		text.Withhold(given)
+		said := text.Conceal(fmt.Sprintf("%q", given))
+		for i := range len(secret) - 12 {
+			if strings.Contains(said, secret[i:i+12]) {
+				t.Errorf("%s: %s", name, said)
+				break
+			}
+		}
 	}
 }
