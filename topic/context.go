@@ -14,16 +14,21 @@ func SignContext(ctx context.Context, signer crypto.Signer, e Entry) (*Signed, e
 	}
 	// A crypto.Signer takes no context, and an agent or a hardware key can wait forever.
 	type result struct {
-		signed *Signed
-		err    error
+		signed   *Signed
+		err      error
+		panicked any
 	}
 	done := make(chan result, 1)
 	go func() {
-		signed, err := Sign(signer, e)
-		done <- result{signed, err}
+		var r result
+		defer func() { r.panicked = recover(); done <- r }()
+		r.signed, r.err = Sign(signer, e)
 	}()
 	select {
 	case r := <-done:
+		if r.panicked != nil { // here the caller can recover
+			panic(r.panicked)
+		}
 		return r.signed, r.err
 	case <-ctx.Done():
 		return nil, fmt.Errorf("the signer has not answered: %w", context.Cause(ctx))
