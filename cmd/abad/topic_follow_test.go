@@ -86,6 +86,14 @@ func TestFollowingUntilOutwaitsAStall(t *testing.T) {
 	}
 }
 
+func TestFollowingEndsIfTheRangeHasEndedBeforeItsStart(t *testing.T) {
+	topicNode(t, nil)
+	succeed(t, "submit --topic t one two")
+	if said := succeed(t, "log --topic t --follow --since 9999-01-01 --to 2 --timeout 10s"); !strings.Contains(said, "no such entries") {
+		t.Error(said)
+	}
+}
+
 func TestFollowingOutwaitsABusyProxy(t *testing.T) {
 	tier.Slow(t)
 	topicNode(t, nil)

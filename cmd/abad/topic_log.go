@@ -124,6 +124,8 @@ func (r *topicReader) show(page *api.TopicPage) error {
 		entries, r.ended = entries[:end], true
 	} else if len(entries) > 0 && entries[len(entries)-1].Number == r.bounds.To {
 		r.ended = true
+	} else if page.End() && r.bounds.To > 0 && page.Count >= r.bounds.To { // it has ended before --since
+		r.ended = true
 	}
 	r.query = r.query.After(*page)
 	return r.print(entries...)
