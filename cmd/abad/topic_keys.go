@@ -113,6 +113,8 @@ const fingerprintPrefix = "SHA256:"
 
 var (
 	fingerprint = regexp.MustCompile(fingerprintPrefix + `[A-Za-z0-9+/]{43}`)
+	// otherKey matches a key in another form, in a line whose fingerprints have become NUL. ssh-keygen -l ends with the type.
+	otherKey = regexp.MustCompile(`^\s*[^\x00\s][^\x00]*$|\x00=?\s*,\s*[^\x00\s]|SHA256:|MD5:|\.pub\b[^)]*$`)
 	// publicKeyText tells a key, in any form, from the name of a file that is missing.
 	publicKeyText = regexp.MustCompile(`AAAA|BEGIN |SHA256:|MD5:|^MCow|^age1\w{58}|^\s*[{\[]|^(?:ssh|ecdsa|sk)-\S+ |^(?:[0-9a-f]{2}:){15}`)
 )
@@ -127,6 +129,8 @@ func publicKeys(what string, known []topic.Key, args ...string) (keys []topic.Ke
 		case !noFile:
 		case text.IsPrivateKey(arg):
 			err = errors.New("it is a private key: pass the public key, or the name of a file")
+		case len(fingerprintsIn(arg)) > 0 && slices.ContainsFunc(strings.Split(fingerprint.ReplaceAllString(arg, "\x00"), "\n"), otherKey.MatchString):
+			err = hintf(errors.New("it has more than whole SHA256 fingerprints, perhaps another key"), "pass each key in an argument of its own")
 		case len(fingerprintsIn(arg)) > 0:
 			some, err = keysWith(fingerprintsIn(arg), known)
 		case publicKeyText.MatchString(arg), text.MayBePrivateKey(arg):

@@ -5,6 +5,7 @@ import (
 	"crypto"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"io"
 	"os"
 	"regexp"
@@ -46,6 +47,41 @@ func TestPrintedKeysAreTaken(t *testing.T) {
 	_, _, err := runInProcess(t, "topic", "transfer", "b", writers)
 	if err == nil || !strings.Contains(err.Error(), "has 2 keys") {
 		t.Errorf("two new owners: %v", err)
+	}
+}
+
+// Somebody who was to be removed could still write.
+func TestNoKeyBesideAFingerprintIsDropped(t *testing.T) {
+	topicNode(t, nil)
+	ann, bob := strings.TrimSpace(succeed(t, "topic keygen ann")), strings.TrimSpace(succeed(t, "topic keygen bob"))
+	for i, other := range []string{",bob.pub", " bob.pub", "\nbob", " " + bob[:30], "," + bob[len(fingerprintPrefix):], " MD5:" + strings.Repeat("0a:", 15) + "0a"} {
+		name := fmt.Sprint("t", i)
+		succeed(t, "topic create --writer ann.pub --writer bob.pub "+name)
+		if out, _, err := runInProcess(t, "topic", "writers", name, "--remove", ann+other); err == nil {
+			t.Errorf("%q is dropped:\n%s", other, out)
+		}
+	}
+	for i, both := range []string{ann + "," + bob, ann + ", " + bob + "=", "256 " + ann + " ann (ED25519)\n256 " + bob + " Bob, Inc. (ED25519)\n"} {
+		name := fmt.Sprint("u", i)
+		succeed(t, "topic create --writer ann.pub --writer bob.pub "+name)
+		if out, _, err := runInProcess(t, "topic", "writers", name, "--remove", both); err != nil || strings.Contains(out, "writer") {
+			t.Errorf("%q: %v\n%s", both, err, out)
+		}
+	}
+}
+
+func TestLogTakesAPrintedWriter(t *testing.T) {
+	topicNode(t, nil)
+	ann := strings.TrimSpace(succeed(t, "topic keygen ann"))
+	succeed(t, "topic create t --writer ann.pub")
+	succeed(t, "submit --topic t --sign ann paid")
+	if err := os.Remove("ann.pub"); err != nil {
+		t.Fatal(err)
+	}
+	for _, printed := range []string{"writer   " + ann, ann + " ann@example.org", "256 " + ann + " ann (ED25519)"} {
+		if out, _, err := runInProcess(t, "log", "--topic", "t", "--writer", printed); err != nil || !strings.HasSuffix(out, " paid\n") {
+			t.Errorf("%q: %v\n%s", printed, err, out)
+		}
 	}
 }
 

@@ -9,14 +9,12 @@ import (
 	"fmt"
 	"io"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/urfave/cli/v2"
 
 	"abad/api"
 	"abad/client"
-	"abad/internal/text"
 	"abad/topic"
 )
 
@@ -85,14 +83,14 @@ func logQuery(c *cli.Context) (q api.TopicQuery, r entryRange, err error) {
 // writerFlag reads --writer. A fingerprint is looked up in all versions of the policy.
 func writerFlag(c *cli.Context, node *client.Client, name string) (*topic.Key, error) {
 	var known []topic.Key
-	if arg := text.Unquote(c.String("writer")); strings.HasPrefix(arg, fingerprintPrefix) {
+	if wanted := fingerprintsIn(c.String("writer")); len(wanted) > 0 {
 		for e, err := range node.Entries(c.Context, api.TopicQuery{Topic: name, Changes: true}) {
 			if err != nil {
 				return nil, err
 			}
 			for _, key := range append(e.Policy.Writers, e.Policy.Owner) {
-				if key.Fingerprint() == arg {
-					known = []topic.Key{key}
+				if slices.Contains(wanted, key.Fingerprint()) && !slices.Contains(known, key) {
+					known = append(known, key)
 				}
 			}
 		}
