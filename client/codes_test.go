@@ -53,7 +53,7 @@ func TestCodeBeforeText(t *testing.T) {
 func TestUnknownCodeGoesByStatus(t *testing.T) {
 	for _, code := range []string{`"of_release_9"`, `{}`, `"\n"`} {
 		for status, passing := range map[int]bool{http.StatusServiceUnavailable: true, http.StatusConflict: false} {
-			_, err := answering(t, saying(status, `{"code":`+code+`,"error":"no"}`)).Status(t.Context())
+			_, err := answering(t, saying(status, `{"code":`+code+`,"error":"no","request_id":"1"}`)).Status(t.Context())
 			if refused, ok := errors.AsType[*client.Error](err); !ok || refused.Status != status || refused.Message != "no" || refused.Passing() != passing {
 				t.Errorf("%d, %s: %v", status, code, err)
 			}

@@ -87,7 +87,7 @@ func TestFreshReadRightAfterNodesAreBack(t *testing.T) {
 		back := time.Now().Add(10 * time.Millisecond)
 		node := func(w http.ResponseWriter, r *http.Request) {
 			if time.Now().Before(back) {
-				replying(503, api.Error{Error: "starting"})(w, r)
+				replying(503, api.Error{Error: "starting", Code: api.CodeNotReady})(w, r)
 			} else {
 				inCluster(1, 2, "a")(w, r)
 			}

@@ -73,8 +73,11 @@ func (e *Error) Passing() bool {
 		http.StatusBadGateway, http.StatusServiceUnavailable, http.StatusGatewayTimeout, http.StatusInsufficientStorage:
 		return true
 	}
-	return false
+	return lostOrigin(e.Status)
 }
+
+// lostOrigin reports whether a status is one of those that Cloudflare sends in place of 502 and 504.
+func lostOrigin(status int) bool { return 520 <= status && status <= 524 }
 
 // mayHold reports whether a write can take effect although a correct node has answered it with this error.
 func (e *Error) mayHold() bool {
@@ -215,7 +218,12 @@ func (c *Client) refusal(req *http.Request, resp *http.Response, body []byte) *E
 	token := c.whole().token
 	var e api.Error
 	out := &Error{Status: resp.StatusCode}
-	if json.Unmarshal(body, &e) == nil && e.Error != "" {
+	hint, typical := proxyHints[resp.StatusCode]
+	if lostOrigin(resp.StatusCode) {
+		hint, typical = proxyHints[http.StatusGatewayTimeout], true
+	}
+	// Gateways refuse in JSON too, but a node adds a code, a hint or the id of the request.
+	if json.Unmarshal(body, &e) == nil && e.Error != "" && (!typical || e != api.Error{Error: e.Error}) {
 		out = c.reported(resp.StatusCode, e)
 		if out.Code == api.CodeWrongAddress && strings.Contains(req.URL.Path, "/v1/v1/") {
 			out.Hint = "give the node's address without /v1"
@@ -231,19 +239,20 @@ func (c *Client) refusal(req *http.Request, resp *http.Response, body []byte) *E
 	} else if bytes.Contains(body, []byte("HTTP request to an HTTPS server")) { // from package http
 		out.kind, out.Message, out.Hint = foreign, "the node serves https at this address", "write https:// before its address"
 	} else {
-		out.kind, out.Message, out.Hint = foreign, http.StatusText(resp.StatusCode), "is another service at this address?"
-		if hint, typical := proxyHints[resp.StatusCode]; typical {
+		reason := cmp.Or(short(text.Hide(e.Error, token)), http.StatusText(resp.StatusCode), fmt.Sprint("status ", resp.StatusCode))
+		out.kind, out.Message, out.Hint = foreign, reason, "is another service at this address?"
+		if typical {
 			out.Message, out.Hint = fmt.Sprintf("a proxy at %s answers in place of the node: %s", c.nodes.own(), out.Message), hint
 		}
 		if proxy, err := http.ProxyFromEnvironment(req); err == nil && proxy != nil {
-			out.Message, out.Hint = fmt.Sprintf("the proxy %s or its upstream reports: %s", proxy.Scheme+"://"+proxy.Host, http.StatusText(resp.StatusCode)), aroundProxy(req)
+			out.Message, out.Hint = fmt.Sprintf("the proxy %s or its upstream reports: %s", proxy.Scheme+"://"+proxy.Host, reason), aroundProxy(req)
 		}
 	}
 	out.RetryAfter = retryAfter(resp.Header)
 	return out
 }
 
-// proxyHints has the statuses with which proxies refuse. A node's own refusals are JSON.
+// proxyHints has the statuses with which proxies refuse.
 var proxyHints = map[int]string{
 	http.StatusUnauthorized:                "the proxy demands credentials of its own: let it pass requests and their Authorization header to the node",
 	http.StatusForbidden:                   "check the proxy's access rules",

@@ -289,7 +289,7 @@ func TestPipelineIsRefused(t *testing.T) {
 			http.NewResponseController(w).EnableFullDuplex()
 			w.Header().Set("Content-Type", "application/json")
 			w.WriteHeader(status)
-			io.WriteString(w, `{"error":"busy"}`)
+			io.WriteString(w, `{"error":"busy","request_id":"1"}`)
 		}))
 		c, err := client.New(client.Config{URL: srv.URL})
 		if err != nil {

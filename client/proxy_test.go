@@ -1,6 +1,7 @@
 package client_test
 
 import (
+	"cmp"
 	"context"
 	"crypto"
 	"crypto/tls"
@@ -16,6 +17,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"abad/api"
 	"abad/bft"
 	"abad/client"
 	"abad/internal/server/apitest"
@@ -27,13 +29,17 @@ func TestReadsWaitForABusyProxy(t *testing.T) {
 		status, refusals int
 		retryAfter       string
 		requests         int64
-		says             string
+		body, says       string
 	}{
 		"busy twice":          {status: 503, refusals: 2, requests: 3},
 		"busy for a second":   {status: 429, refusals: 1, retryAfter: "1", requests: 2},
 		"busy for an hour":    {status: 429, refusals: 1, retryAfter: "3600", requests: 1, says: "rate limit"},
 		"its node is down":    {status: 502, refusals: 100, requests: 7, says: "node behind the proxy"},
 		"demands credentials": {status: 401, refusals: 100, requests: 1, says: "credentials of its own"},
+		"a busy gateway":      {status: 429, refusals: 2, body: `{"error": "Rate limit exceeded"}`, requests: 3},
+		"a closed gateway":    {status: 403, refusals: 100, body: `{"error": "Forbidden"}`, requests: 1, says: "access rules"},
+		"a CDN's timeout":     {status: 524, refusals: 1, requests: 2},
+		"a CDN without node":  {status: 521, refusals: 100, requests: 7, says: "node behind the proxy"},
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			var requests atomic.Int64
@@ -45,7 +51,8 @@ func TestReadsWaitForABusyProxy(t *testing.T) {
 					return
 				}
 				w.Header().Set("Retry-After", test.retryAfter)
-				saying(test.status, "<html>")(w, r)
+				w.WriteHeader(test.status)
+				io.WriteString(w, cmp.Or(test.body, "<html>"))
 			})})
 			_, err := c.Status(t.Context())
 			if requests.Load() != test.requests || (err == nil) != (test.says == "") ||
@@ -53,6 +60,15 @@ func TestReadsWaitForABusyProxy(t *testing.T) {
 				t.Errorf("%s: %d requests: %v (%s)", name, requests.Load(), err, client.Hint(err))
 			}
 		})
+	}
+}
+
+// Releases up to 0.2.0 send no code.
+func TestAnOldNodeIsNoProxy(t *testing.T) {
+	c := connect(t, client.Config{URL: "localhost:0"})
+	c.SetTransport(wires{replying(403, api.Error{Error: "no", RequestID: "1"})})
+	if _, err := c.Status(t.Context()); err == nil || strings.Contains(err.Error(), "proxy") {
+		t.Error(err)
 	}
 }
 

@@ -15,7 +15,7 @@ func TestTokenEndsAfterAVote(t *testing.T) {
 			return
 		}
 		w.WriteHeader(http.StatusUnauthorized)
-		io.WriteString(w, `{"error": "the token was revoked"}`)
+		io.WriteString(w, `{"error": "the token was revoked", "code": "unauthorized"}`)
 	}))
 	defer node.Close()
 	fail(t, "vote --wait --api "+node.URL+" a yes", "the outcome is unknown: the token was revoked")
