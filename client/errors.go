@@ -44,7 +44,7 @@ type Error struct {
 	First      uint64        // with [api.CodePruned]: the next block whose values the node has; 0 if it does not say
 
 	kind  errorKind
-	cause error // an [ErrUnreachable], if that has left too few nodes
+	cause error // an [ErrUnreachable] or a proxy's refusal, if that has left too few nodes
 }
 
 // errorKind marks an [Error] that no node has reported.

@@ -121,10 +121,14 @@ func (c *Client) confirmKey(ctx context.Context) (*coin.PublicKey, error) {
 	})
 	if passing(err) {
 		if _, none := c.Status(ctx); none == nil { // as when only an archive is left
-			err = &Error{
+			unsure := &Error{
 				Status: http.StatusServiceUnavailable, Code: api.CodeUnsure, Message: "too few nodes confirm the cluster's key: " + err.Error(),
 				Hint: "supply the key from a cluster.toml that you trust, or list only a node that you trust",
 			}
+			if refused, is := errors.AsType[*Error](err); is && busyProxy(refused) {
+				unsure.cause = refused
+			}
+			err = unsure
 		}
 	}
 	if err != nil {

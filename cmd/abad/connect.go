@@ -202,6 +202,9 @@ func outwaitProxy(c *cli.Context, start func() error) error {
 	for {
 		err := start()
 		refused, is := errors.AsType[*client.Error](err)
+		if is && refused.Code == api.CodeUnsure { // proxies may have kept the nodes from confirming their key
+			refused, is = errors.AsType[*client.Error](refused.Unwrap())
+		}
 		if !is || !refused.Passing() || refused.Code != "" { // a node's refusal has one
 			return err
 		}

@@ -8,6 +8,7 @@ import (
 	"net/http/httputil"
 	"net/url"
 	"os"
+	"regexp"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -98,7 +99,8 @@ func TestFollowingOutwaitsABusyProxy(t *testing.T) {
 	tier.Slow(t)
 	topicNode(t, nil)
 	succeed(t, "submit --topic t paid")
-	for _, line := range []string{"log", "log --topic t"} {
+	me := regexp.MustCompile(`SHA256:\S+`).FindString(succeed(t, "topic show t"))
+	for _, line := range []string{"log", "log --topic t", "log --topic t --writer " + me} {
 		var requests atomic.Int64
 		address := inFront(t, func(w http.ResponseWriter, r *http.Request, node http.Handler) {
 			if requests.Add(1) > 7 { // as many as one read makes
@@ -110,5 +112,26 @@ func TestFollowingOutwaitsABusyProxy(t *testing.T) {
 		if said := succeed(t, line+" --follow --limit 1 --api "+address); !strings.Contains(said, "paid") || !strings.Contains(said, "still waiting") {
 			t.Errorf("abad %s: %s", line, said)
 		}
+	}
+}
+
+// The proxies let statuses pass, so the client could think that too few nodes are left.
+func TestFollowingOutwaitsBusyProxiesForTheKey(t *testing.T) {
+	tier.Slow(t)
+	_, key := topicNode(t, nil)
+	succeed(t, "submit --topic t paid")
+	var requests atomic.Int64
+	serve := func(w http.ResponseWriter, r *http.Request, node http.Handler) {
+		switch {
+		case r.URL.Path != "/v1/eras":
+			node.ServeHTTP(w, r)
+		case requests.Add(1) <= 4: // as many as one attempt makes
+			w.WriteHeader(http.StatusTooManyRequests)
+		default:
+			json.NewEncoder(w).Encode(api.Eras{Era: 1, Key: key})
+		}
+	}
+	if said := succeed(t, "log --topic t --follow --limit 1 --api "+inFront(t, serve)+","+inFront(t, serve)); !strings.Contains(said, "paid") {
+		t.Error(said)
 	}
 }
