@@ -3,6 +3,7 @@ package clientcases
 import (
 	"io"
 	"net/http"
+	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -73,6 +74,48 @@ func refusingProxy(t *testing.T, c *cluster, d *driver) {
 			}
 		}
 	}
+}
+
+// misleadingProxy has answers that must not be taken for the node's: "there is no such value", or "send it there".
+func misleadingProxy(t *testing.T, c *cluster, d *driver) {
+	var strayed atomic.Int64
+	elsewhere := c.faulty(t, 0, func(w http.ResponseWriter, r *http.Request, node http.Handler) {
+		strayed.Add(1)
+		node.ServeHTTP(w, r)
+	})
+	const token = "s3cr3t"
+	args := object{"topic": ownTopic(t), "value": []byte("one"), "id": absent}
+	for _, status := range []int{301, 302, 303, 307, 308, 404, 405} {
+		answer := func(w http.ResponseWriter, r *http.Request, _ http.Handler) {
+			io.Copy(io.Discard, r.Body)
+			w.Header().Set("Location", strings.Replace(elsewhere, "//", "//user:"+token+"@", 1)+r.URL.Path+"?key="+token)
+			w.WriteHeader(status)
+			io.WriteString(w, "<html>")
+		}
+		whole, partial := c.allFaulty(t, answer), c.faulty(t, 1, only("/v1/(values|topics|log)", answer))
+		for _, client := range []object{at(partial), with(at(whole[0]), "token", token), with(at(whole...), "token", token)} {
+			for _, op := range []string{"submit", "append", "get", "last", "topics"} {
+				f := d.call(client, op, args).fails(t, "Refused proxy")
+				if f.says(t, "a proxy"); status < 400 {
+					f.says(t, "redirects to "+elsewhere)
+				}
+				if f.Status != status || strings.Contains(f.Message, token) {
+					t.Errorf("the status %d is reported as %+v", status, f)
+				}
+			}
+		}
+		if status == http.StatusNotFound { // one address does not speak for those that are down
+			d.call(brief(at(whole[0], dead(t), dead(t), dead(t))), "get", args).fails(t, "Unavailable")
+		}
+	}
+	if strayed.Load() > 0 {
+		t.Error("a redirect was followed")
+	}
+	gone := c.faulty(t, 1, only("POST", func(w http.ResponseWriter, r *http.Request, _ http.Handler) {
+		io.Copy(io.Discard, r.Body)
+		w.WriteHeader(http.StatusGone)
+	}))
+	d.call(at(gone), "submit", args).fails(t, "Unknown proxy") // it is not the id that has expired
 }
 
 // anotherKey shows that a key without cluster.toml is enough to keep a write from the wrong cluster.

@@ -72,6 +72,14 @@ func TestInABrowser(t *testing.T) {
 		}
 		tab.Await(fmt.Sprintf(`new (await import("/abad-client.js")).Client({ urls: [%q] }).submit("own")`, taken))
 		c.has(t, []byte("own"), 1)
+		moved := c.faulty(t, 1, only("GET /v1/topics", func(w http.ResponseWriter, r *http.Request, _ http.Handler) {
+			w.Header().Set("Access-Control-Allow-Origin", site.URL)
+			http.Redirect(w, r, c.urls[1]+r.RequestURI, http.StatusTemporaryRedirect)
+		}))
+		const lookup = `new (await import("/abad-client.js")).Client({ urls: [%q] }).topic("names/a").last().catch((error) => error.name + " " + error.code)`
+		if got := tab.Await(fmt.Sprintf(lookup, moved)); got != "Refused proxy" {
+			t.Errorf("a redirect ends as %q", got)
+		}
 		if got := tab.Await(fmt.Sprintf(manyFollowers, c.urls[1])); got != "4 vvvvvvveeeeeee" {
 			t.Errorf("many followers see %q", got)
 		}

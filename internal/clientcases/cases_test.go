@@ -44,6 +44,7 @@ var cases = map[string]func(*testing.T, *cluster, *driver){
 	"registry in docs": registry,
 	"end of a range":   endOfRange,
 	"refusing proxy":   refusingProxy,
+	"misleading proxy": misleadingProxy,
 	"another key":      anotherKey,
 }
 

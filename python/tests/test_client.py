@@ -245,13 +245,15 @@ class Proxies(Case):
                 self.assertEqual(next(self.once(busy, stream({"block": 1})).log(follow=True)).block, 1)
 
     def test_a_refusal_is_named_and_does_not_speak_for_the_node(self) -> None:
-        for status in 200, 302, 404, 409, 410, 503:
+        vague, refused = (abad.Unknown, abad.Unavailable), (abad.Refused, abad.Refused)
+        errors = {200: vague, 302: refused, 404: refused, 409: refused, 410: (abad.Unknown, abad.Refused), 503: vague}
+        for status, (of_write, of_read) in errors.items():
             for body in b"<html>", *([{"error": "Forbidden"}] if status != 200 else []):
                 with self.subTest(status, body=body):
                     refusal = answer(body, status, "Retry-After: 3600\r\n")
                     client = self.once(refusal, refusal)
-                    self.assertRaisesRegex(abad.Unknown, "a proxy", client.submit, b"a")
-                    self.assertRaisesRegex(abad.Unavailable, "a proxy", client.get, ID)
+                    self.assertRaisesRegex(of_write, "a proxy", client.submit, b"a")
+                    self.assertRaisesRegex(of_read, "a proxy", client.get, ID)
 
     def test_a_refused_retry_leaves_the_outcome_unknown(self) -> None:
         self.assertRaisesRegex(abad.Unknown, "a proxy", self.once(answer(b"", 504), answer(b"", 403)).submit, b"a")

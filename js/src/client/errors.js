@@ -94,6 +94,16 @@ export function byProxy(status, retryAt) {
 }
 
 /**
+ * Following a redirect would hand values and the token to an address that the caller has not named.
+ * @param {number} status
+ * @param {string} location of which only the origin is repeated, since the rest can have secrets
+ */
+export function redirected(status, location) {
+  const [, scheme, host] = /^(https?:\/\/)(?:[^/?#]*@)?([^/?#]+)/.exec(location) ?? [];
+  return new Failure(`a proxy or another service redirects to ${host ? scheme + host : "another address"}, and redirects are not followed`, { status, code: "proxy" });
+}
+
+/**
  * Reports whether the node itself has answered with this status.
  * @type {(error: unknown, status: number) => error is Failure}
  */

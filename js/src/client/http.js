@@ -4,7 +4,7 @@ import { join } from "../bytes.js";
 import { ProofError } from "../error.js";
 import { Members } from "../members.js";
 import { asBytes } from "../text.js";
-import { byProxy, Failure, malformed } from "./errors.js";
+import { byProxy, Failure, malformed, redirected } from "./errors.js";
 import { hold } from "./holds.js";
 
 /**
@@ -34,12 +34,12 @@ export const now = () => performance.now();
 export const connectByFetch = ({ url }) => ({
   hold: () => hold(url),
   async send(path, { headers, body, signal }) {
-    const sending = fetch(url + path, { method: body ? "POST" : "GET", headers, body: /** @type {BodyInit} */ (body), signal, redirect: "error", cache: "no-store" });
+    const sending = fetch(url + path, { method: body ? "POST" : "GET", headers, body: /** @type {BodyInit} */ (body), signal, redirect: "manual", cache: "no-store" });
     const response = await sending.catch((error) => {
       throw new Error(`${error.message} (a browser does not say why: the node is down or does not allow this origin, or a proxy refuses)`);
     });
-    const reader = response.body?.getReader();
-    return { status: response.status, header: (name) => response.headers.get(name) ?? "", read: async () => (await reader?.read())?.value };
+    const reader = response.body?.getReader(), status = response.type === "opaqueredirect" ? 300 : response.status; // a browser hides which it was
+    return { status, header: (name) => response.headers.get(name) ?? "", read: async () => (await reader?.read())?.value };
   },
 });
 
@@ -159,6 +159,7 @@ export class Exchange {
       if (/^text\/html/i.test(response.header("content-type"))) throw byProxy(response.status);
       return response;
     }
+    if (response.status >= 300 && response.status < 400) throw redirected(response.status, this.#printable(response.header("location")));
     const after = response.header("retry-after"), wait = /^\d+$/.test(after) ? 1000 * Number(after) : Date.parse(after) - Date.now();
     const document = await this.json(maxError).catch(() => null), retryAt = now() + (wait || 0);
     throw isOfNode(document, coded) ? this.failure(response.status, document, retryAt) : byProxy(response.status, retryAt);

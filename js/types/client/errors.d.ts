@@ -5,6 +5,12 @@
  * @param {number} [retryAt]
  */
 export function byProxy(status: number, retryAt?: number): Failure;
+/**
+ * Following a redirect would hand values and the token to an address that the caller has not named.
+ * @param {number} status
+ * @param {string} location of which only the origin is repeated, since the rest can have secrets
+ */
+export function redirected(status: number, location: string): Failure;
 /** Refused says that a write is not in the log and will not be, or that the nodes refuse a read. */
 export class Refused extends Error {
     /**

@@ -144,9 +144,9 @@ class Client:
             try:
                 answer = cluster.ask(call, node, "/v1/values", {"timeout": f"{call.turn():.3f}s"}, MAX_RECEIPT, body, **headers)
             except Failure as failure:
-                if failure.status == 425:  # the node may reach the id's height in a moment
+                if failure.has_status(425):  # the node may reach the id's height in a moment
                     failure.passing = monotonic() < call.began + TURN
-                if failure.status == 410:
+                if failure.has_status(410):
                     with suppress(Failure):
                         found = self._value_at(call, node, value_id, {"fresh": "true"})
                         if found and found.value == body:
@@ -154,7 +154,7 @@ class Client:
                         deniers.update([] if found else [node])
                     if len(deniers) >= cluster.needed():
                         raise Refused("the id is too old, and the log does not have it: use a new one", 410, failure.code) from None
-                if failure.status == 409 and id is not None and cluster.several and self._has_other(call, value_id, body):
+                if failure.has_status(409) and id is not None and cluster.several and self._has_other(call, value_id, body):
                     raise Exhausted({node: failure}, sent=True) from None  # another node might take a second value with this id
                 raise
             receipt = Receipt(answer.integer("block"), answer.integer("index"), answer.hex("id", 16).hex())

@@ -106,7 +106,9 @@ class Exhausted(Exception):
         for failure in self.failures.values():
             if failure.proof:
                 return ProofError(self.facts()[0], failure.proof.step, failure.proof.other_signer)
-        refused = 400 <= cause.status < 500 and (cause.status == 429 or not cause.passing) and cause.code != "not_found"
+        refused = 300 <= cause.status < 500 and (cause.status == 429 or not cause.passing) and cause.code != "not_found"
+        if cause.code == "proxy" and len(self.failures) > 1:  # one address does not speak for those that are down
+            refused &= sum(failure.status == cause.status for failure in self.failures.values()) > 1
         return (Refused if refused else Unavailable)(*self.facts())
 
 
@@ -351,7 +353,7 @@ class Cluster:
                 if not f.timed_out or node not in failures or call.left() > 0:  # the call's end says nothing of the node
                     failures[node] = f
                 sent, tries[node] = sent or f.sent, tries[node] + 1
-                held = held or (f.sent and (not 400 <= f.status < 500 or f.status in (408, 425)))
+                held = held or (f.sent and (not 300 <= f.status < 500 or f.status in (408, 425)))
                 alive = monotonic() if f.code == "pending" or f.status == 429 else alive
                 asked = f.retry_after if call.deadline < inf else min(f.retry_after, MAX_RETRY_AFTER)
                 due[node] = max(began + _pause(tries[node] - 1), monotonic() + asked)
@@ -393,7 +395,7 @@ class Cluster:
             if failure.status in (0, 401, 403, 407) or (failure.code == "proxy" and failure.passing):
                 failure.sent = False
                 raise
-            self._may_submit |= failure.status == 422
+            self._may_submit |= failure.has_status(422)
 
     def of_write(self, failed: Exhausted, write_id: str, entry: bool = False) -> Error:
         """Of several nodes, a faulty one can log a write that it has seen, whatever all answer, unless the log rules it out."""

@@ -3,6 +3,7 @@
 import http.client
 import io
 import json
+import re
 import socket
 import ssl
 import time
@@ -29,11 +30,12 @@ SLOW_LINK = 16 << 10  # a request gets another second for so many bytes
 MAX_DRAIN = 10.0  # seconds more for the answer to a large body, which may still be in the kernel's buffers
 PASSING = (408, 429, 502, 503, 504, 507)
 PROXY_PASSING = (*PASSING, 500, *range(520, 525))  # the last are Cloudflare's for a server that is down
+ORIGIN = re.compile(r"(https?://)(?:[^/?#]*@)?([^/?#]+)")  # the rest of a URL can have secrets
 
 
 @dataclass(eq=False)
 class Failure(Exception):
-    """Why one node has not done its job. Only an error of the API, or a proxy's usual refusal, has a status."""
+    """Why one node has not done its job. A status is that of the node, or with the code "proxy" that of whoever answers in its place."""
 
     message: str
     code: str
@@ -43,6 +45,10 @@ class Failure(Exception):
     timed_out: bool = False
     retry_after: float = 0
     proof: ProofError | None = None
+
+    def has_status(self, *statuses: int) -> bool:
+        """Reports whether the node itself has answered with one of these."""
+        return self.status in statuses and self.code != "proxy"
 
 
 def malformed(reason: str) -> Failure:
@@ -242,7 +248,7 @@ class Endpoint:
             self.close()  # the others are probably dead too
             raise _unreachable(error, sent=True) from None
         except Failure as failure:
-            if failure.status not in (404, 409, 422, 429) and self.has_choice():  # these say nothing against the node
+            if not (failure.has_status(404, 409, 422) or failure.status == 429) and self.has_choice():  # these say nothing against it
                 self.move_on(connection.host)
                 reusable = False
             if failure.status == 412 or failure.status >= 500:  # a balancer may send a new connection to another node
@@ -286,10 +292,12 @@ def _refusal(response: HTTPResponse, sends_codes: bool) -> Failure:
     if status in PROXY_PASSING or status in (401, 403, 407, 413):
         reason = http.client.responses.get(status, "the node is out of its reach")
         message = f"a proxy answers in place of the node, with status {status} ({reason})"
-        return Failure(message, "proxy", status, passing=status in PROXY_PASSING, retry_after=_seconds(retry_after))
-    # This gets no status, since a 404 or a 410 would be taken for the node's word.
-    hint = "is a proxy or another service at this address" + ("? Redirects are not followed" if status // 100 == 3 else ", or https?")
-    return Failure(f"status {status}, not from abad: {hint}", "proxy")
+    elif status // 100 == 3:
+        to = ORIGIN.match(response.headers.get("Location", ""))
+        message = f"a proxy or another service redirects to {to[1] + to[2] if to else 'another address'}, and redirects are not followed"
+    else:
+        message = f"status {status}, not from abad: is a proxy or another service at this address, or https?"
+    return Failure(message, "proxy", status if status >= 300 else 0, passing=status in PROXY_PASSING, retry_after=_seconds(retry_after))
 
 
 def events(response: HTTPResponse) -> Iterator[tuple[bytes, bytes]]:

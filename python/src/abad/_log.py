@@ -147,7 +147,7 @@ class Reader:
                 stream = self._stream(node, self.last)
                 return node, stream, next(stream, None)
             except Failure as failure:
-                if failure.status != 410 or not self.last:
+                if not failure.has_status(410) or not self.last:
                     raise
                 stream = self._stream(node, None)  # the last block has gone, but perhaps not the next one
                 return node, stream, next(stream, None)
