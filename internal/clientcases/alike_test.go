@@ -111,6 +111,14 @@ func misleadingProxy(t *testing.T, c *cluster, d *driver) {
 	if strayed.Load() > 0 {
 		t.Error("a redirect was followed")
 	}
+	// Before the first status, a client does not know whether the node's errors have codes.
+	for _, body := range []string{`{"statusCode": 404, "error": "Not Found"}`, `{"error": "Not Found", "code": "NOT_FOUND"}`} {
+		gateway := c.faulty(t, 1, func(w http.ResponseWriter, _ *http.Request, _ http.Handler) {
+			w.WriteHeader(http.StatusNotFound)
+			io.WriteString(w, body)
+		})
+		d.call(at(gateway), "get", args).fails(t, "Refused proxy").says(t, "a proxy")
+	}
 	gone := c.faulty(t, 1, only("POST", func(w http.ResponseWriter, r *http.Request, _ http.Handler) {
 		io.Copy(io.Discard, r.Body)
 		w.WriteHeader(http.StatusGone)

@@ -30,6 +30,7 @@ SLOW_LINK = 16 << 10  # a request gets another second for so many bytes
 MAX_DRAIN = 10.0  # seconds more for the answer to a large body, which may still be in the kernel's buffers
 PASSING = (408, 429, 502, 503, 504, 507)
 PROXY_PASSING = (*PASSING, 500, *range(520, 525))  # the last are Cloudflare's for a server that is down
+ERROR_MEMBERS = {"error", "hint", "height", "first", "request_id"}  # of the first releases, which send no code
 ORIGIN = re.compile(r"(https?://)(?:[^/?#]*@)?([^/?#]+)")  # the rest of a URL can have secrets
 
 
@@ -286,8 +287,11 @@ def _refusal(response: HTTPResponse, sends_codes: bool) -> Failure:
     if status == 202:
         return Failure("the value is not in a block yet", "pending", passing=True)
     with suppress(Failure):
-        refusal = Answer.parse(read(response, MAX_HEAD)).refusal(status, retry_after)
-        if (refusal.code or not sends_codes) and status not in (407, 502, 504):
+        answer = Answer.parse(read(response, MAX_HEAD))
+        refusal = answer.refusal(status, retry_after)
+        # A proxy's error can be JSON too.
+        of_node = re.fullmatch("[a-z][a-z0-9_]*", refusal.code) if refusal.code else not sends_codes and answer.raw.keys() <= ERROR_MEMBERS
+        if of_node and status not in (407, 502, 504):
             return refusal
     if status in PROXY_PASSING or status in (401, 403, 407, 413):
         reason = http.client.responses.get(status, "the node is out of its reach")
