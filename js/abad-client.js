@@ -102,13 +102,13 @@ OF THIS SOFTWARE, EVEN IF ADVISED OF THE POSSIBILITY OF SUCH DAMAGE.
 */
 var ot=class extends Error{name="ProofError";otherSigner=!1;constructor(t,n){super(`step ${t}: ${n}`),this.step=t,this.reason=n}};function v(e,t,n){if(!e)throw new ot(
 t,n)}function j(e,t){let[n,r,o]=e;if(!(t<=1&&Number.isInteger(r)&&(Array.isArray(o)?o[r]===n:n===void 0&&o===void 0))&&[...e].slice(t).some(i=>i!==void 0))throw new TypeError(
-`too many arguments: this call takes ${t>0?`at most ${t}`:"none"}`)}function pi(e){return e===null?[]:[...Object.entries(Object.getOwnPropertyDescriptors(e)).filter(
-([n,{enumerable:r,get:o}])=>r||o&&n!=="__proto__").map(([n])=>n),...pi(Object.getPrototypeOf(e))]}function st(e,t){let n=Object.keys(t).join(", "),r={};if(!/^\[object (Object|Module)\]$/.
-test(Object.prototype.toString.call(e)))throw new TypeError(`the options are not a plain object like {${n}}`);for(let o of new Set(pi(Object(e)))){if(!Object.hasOwn(
-t,o))throw new TypeError(`unknown option${/^\w{1,20}$/.test(o)?" "+o:""}: this call takes ${n}`);let s=Object(e)[o],i=s===void 0?void 0:t[o](s,o);i!==void 0&&(r[o]=
-i)}return r}var Nt=e=>(t,n)=>t===null?void 0:e(t,n),pe=Nt((e,t)=>{if(typeof e!="boolean")throw new TypeError(`${t} is neither true nor false`);return e}),Qe=Nt(
-(e,t)=>{let{aborted:n,addEventListener:r}=Object(e);if(typeof n!="boolean"||typeof r!="function")throw new TypeError(`${t} is not an AbortSignal`);return e}),bt=e=>(t,n)=>{
-if(!Number.isSafeInteger(t)||Number(t)<e)throw new TypeError(`${n} is not an integer from ${e} on`);return t},of=/^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d(?::\d\d)?)(?:\.(\d+))?(Z|[+-]\d\d:\d\d)?)?$/i,
+`too many arguments: this call takes ${t>0?`at most ${t}`:"none"}`)}function pi(e){return e===null||Object.hasOwn(e,"isPrototypeOf")?[]:[...Object.entries(Object.
+getOwnPropertyDescriptors(e)).filter(([,{enumerable:n,get:r}])=>n||r).map(([n])=>n),...pi(Object.getPrototypeOf(e))]}function st(e,t){let n=Object.keys(t).join(
+", "),r={};if(!/^\[object (Object|Module)\]$/.test(Object.prototype.toString.call(e)))throw new TypeError(`the options are not a plain object like {${n}}`);for(let o of new Set(
+pi(Object(e)))){if(!Object.hasOwn(t,o))throw new TypeError(`unknown option${/^\w{1,20}$/.test(o)?" "+o:""}: this call takes ${n}`);let s=Object(e)[o],i=s===void 0?
+void 0:t[o](s,o);i!==void 0&&(r[o]=i)}return r}var Nt=e=>(t,n)=>t===null?void 0:e(t,n),pe=Nt((e,t)=>{if(typeof e!="boolean")throw new TypeError(`${t} is neither\
+ true nor false`);return e}),Qe=Nt((e,t)=>{let{aborted:n,addEventListener:r}=Object(e);if(typeof n!="boolean"||typeof r!="function")throw new TypeError(`${t} is\
+ not an AbortSignal`);return e}),bt=e=>(t,n)=>{if(!Number.isSafeInteger(t)||Number(t)<e)throw new TypeError(`${n} is not an integer from ${e} on`);return t},of=/^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d(?::\d\d)?)(?:\.(\d+))?(Z|[+-]\d\d:\d\d)?)?$/i,
 sf=1e11;function af(e){let[,t,n,r="",o=""]=of.exec(e)??[];if(!t){let i=new Date(e);return e===i.toUTCString()||e===i.toString()?i.getTime():NaN}if(new Date(t).getUTCDate()!==
 Number(t.slice(-2)))return NaN;let s=Number(r.slice(0,3).padEnd(3,"0"))+Number(/[1-9]/.test(r.slice(3)));return Date.parse(n?`${t}T${n}${o.toUpperCase()}`:t)+s}
 var Re=Nt((e,t)=>{let n=NaN;typeof e=="string"?n=af(e.trim()):typeof e=="number"&&(e===0||e>=sf)?n=e:Object.prototype.toString.call(e)==="[object Date]"&&(n=Number(

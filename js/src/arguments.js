@@ -16,13 +16,13 @@ export function atMost(args, count) {
 }
 
 /**
- * Returns the names of an object's fields and getters, with those that it inherits.
+ * Returns the names of an object's fields and getters, with those that it inherits, but not from Object.prototype: libraries add getters there.
  * @param {object | null} object
  * @returns {string[]}
  */
 function namesOf(object) {
-  if (object === null) return [];
-  const own = Object.entries(Object.getOwnPropertyDescriptors(object)).filter(([name, { enumerable, get }]) => enumerable || (get && name !== "__proto__"));
+  if (object === null || Object.hasOwn(object, "isPrototypeOf")) return []; // it can be that of another realm
+  const own = Object.entries(Object.getOwnPropertyDescriptors(object)).filter(([, { enumerable, get }]) => enumerable || get);
   return [...own.map(([name]) => name), ...namesOf(Object.getPrototypeOf(object))];
 }
 

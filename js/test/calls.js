@@ -114,6 +114,12 @@ test("what correct programs pass is taken", async () => {
   assert.equal((await lenient.get({ position: `${block}.${index}\n` })).block, block);
 });
 
+test("what a library adds to all objects is no option", (t) => {
+  Object.defineProperty(Object.prototype, "should", { get: () => ({}), configurable: true }); // as Chai does
+  t.after(() => delete Object.prototype.should);
+  assert(new Client({ urls: [url] }));
+});
+
 test("ranges and times", async () => {
   const topic = topicOf("range"), times = [];
   // Two blocks can have one time.

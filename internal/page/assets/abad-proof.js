@@ -75,13 +75,13 @@ THE SOFTWARE.
 */
 var pt=class extends Error{name="ProofError";otherSigner=!1;constructor(t,r){super(`step ${t}: ${r}`),this.step=t,this.reason=r}};function S(e,t,r){if(!e)throw new pt(
 t,r)}function tt(e,t){let[r,n,o]=e;if(!(t<=1&&Number.isInteger(n)&&(Array.isArray(o)?o[n]===r:r===void 0&&o===void 0))&&[...e].slice(t).some(i=>i!==void 0))throw new TypeError(
-`too many arguments: this call takes ${t>0?`at most ${t}`:"none"}`)}function Ho(e){return e===null?[]:[...Object.entries(Object.getOwnPropertyDescriptors(e)).filter(
-([r,{enumerable:n,get:o}])=>n||o&&r!=="__proto__").map(([r])=>r),...Ho(Object.getPrototypeOf(e))]}function In(e,t){let r=Object.keys(t).join(", "),n={};if(!/^\[object (Object|Module)\]$/.
-test(Object.prototype.toString.call(e)))throw new TypeError(`the options are not a plain object like {${r}}`);for(let o of new Set(Ho(Object(e)))){if(!Object.hasOwn(
-t,o))throw new TypeError(`unknown option${/^\w{1,20}$/.test(o)?" "+o:""}: this call takes ${r}`);let s=Object(e)[o],i=s===void 0?void 0:t[o](s,o);i!==void 0&&(n[o]=
-i)}return n}var oe=e=>(t,r)=>t===null?void 0:e(t,r),Mo=oe((e,t)=>{if(typeof e!="boolean")throw new TypeError(`${t} is neither true nor false`);return e}),$f=oe(
-(e,t)=>{let{aborted:r,addEventListener:n}=Object(e);if(typeof r!="boolean"||typeof n!="function")throw new TypeError(`${t} is not an AbortSignal`);return e}),se=e=>(t,r)=>{
-if(!Number.isSafeInteger(t)||Number(t)<e)throw new TypeError(`${r} is not an integer from ${e} on`);return t},tc=/^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d(?::\d\d)?)(?:\.(\d+))?(Z|[+-]\d\d:\d\d)?)?$/i,
+`too many arguments: this call takes ${t>0?`at most ${t}`:"none"}`)}function Ho(e){return e===null||Object.hasOwn(e,"isPrototypeOf")?[]:[...Object.entries(Object.
+getOwnPropertyDescriptors(e)).filter(([,{enumerable:r,get:n}])=>r||n).map(([r])=>r),...Ho(Object.getPrototypeOf(e))]}function In(e,t){let r=Object.keys(t).join(
+", "),n={};if(!/^\[object (Object|Module)\]$/.test(Object.prototype.toString.call(e)))throw new TypeError(`the options are not a plain object like {${r}}`);for(let o of new Set(
+Ho(Object(e)))){if(!Object.hasOwn(t,o))throw new TypeError(`unknown option${/^\w{1,20}$/.test(o)?" "+o:""}: this call takes ${r}`);let s=Object(e)[o],i=s===void 0?
+void 0:t[o](s,o);i!==void 0&&(n[o]=i)}return n}var oe=e=>(t,r)=>t===null?void 0:e(t,r),Mo=oe((e,t)=>{if(typeof e!="boolean")throw new TypeError(`${t} is neither\
+ true nor false`);return e}),$f=oe((e,t)=>{let{aborted:r,addEventListener:n}=Object(e);if(typeof r!="boolean"||typeof n!="function")throw new TypeError(`${t} is\
+ not an AbortSignal`);return e}),se=e=>(t,r)=>{if(!Number.isSafeInteger(t)||Number(t)<e)throw new TypeError(`${r} is not an integer from ${e} on`);return t},tc=/^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d(?::\d\d)?)(?:\.(\d+))?(Z|[+-]\d\d:\d\d)?)?$/i,
 ec=1e11;function nc(e){let[,t,r,n="",o=""]=tc.exec(e)??[];if(!t){let i=new Date(e);return e===i.toUTCString()||e===i.toString()?i.getTime():NaN}if(new Date(t).getUTCDate()!==
 Number(t.slice(-2)))return NaN;let s=Number(n.slice(0,3).padEnd(3,"0"))+Number(/[1-9]/.test(n.slice(3)));return Date.parse(r?`${t}T${r}${o.toUpperCase()}`:t)+s}
 var nn=oe((e,t)=>{let r=NaN;typeof e=="string"?r=nc(e.trim()):typeof e=="number"&&(e===0||e>=ec)?r=e:Object.prototype.toString.call(e)==="[object Date]"&&(r=Number(
