@@ -624,7 +624,7 @@ ep,s=vn,i=w=>Ze.create(w),a=i(i(r+n)*i(r-n)),c=i(t*n),f=i(c*c),{value:l}=Aa(i(a*
 p=i(u*Ol)}else p=h;xe(t*d,s)&&(n=i(-n));let m=i((r-n)*p);return xe(m,s)&&(m=i(-m)),Ze.toBytes(m)}equals(t){this.assertSame(t);let{X:n,Y:r}=this.ep,{X:o,Y:s}=t.ep,
 i=f=>Ze.create(f),a=i(n*s)===i(r*o),c=i(r*s)===i(n*o);return a||c}is0(){return this.equals(e.ZERO)}};ue.BASE=new ue(ft.Point.BASE);ue.ZERO=new ue(ft.Point.ZERO);
 ue.Fp=Ze;ue.Fn=kl;var Rl={Point:ue};var Oa=32,_a=M("\0\0\0\vssh-ed25519\0\0\0 "),Ia=Uint8Array.of(48,42,48,5,6,3,43,101,112,3,33,0),Ll=/^(---- BEGIN SSH2 PUBLIC KEY ----|-----BEGIN PUBLIC KEY-----)$/,
-Cl=/^(---- END SSH2 PUBLIC KEY ----|-----END PUBLIC KEY-----)$/,Ml=/^(sk-)?(ssh-(ed25519|rsa|dss)|ecdsa-sha2-nistp\d{3})(-cert-v01)?(@openssh\.com)?$/,Dl=/=|(^|,)(restrict|cert-authority|verify-required|no-touch-required|(no-)?(pty|user-rc|(agent|port|x11)-forwarding))(,|$)/i,
+Cl=/^(---- END SSH2 PUBLIC KEY ----|-----END PUBLIC KEY-----)$/,Ml=/^(sk-)?(ssh-(ed25519|rsa|dss)|ecdsa-sha2-nistp\d{3})(-cert-v01)?(@openssh\.com)?$/,Dl=/^@|=|(^|,)(restrict|cert-authority|verify-required|no-touch-required|(no-)?(pty|user-rc|(agent|port|x11)-forwarding))(,|$)/i,
 ql=/AAAA[A-Za-z0-9+/]{60}/,Ge='a public key like "ssh-ed25519 AAAA..."',Pl=e=>new TypeError(`this key has the type ${e}: writers have plain Ed25519 keys, not ce\
 rtificates or keys on a security token`),Mr=(e,t)=>t?.length===e.length+Oa&&Z(t.subarray(0,e.length),e)?t.slice(e.length):null;function Hl(e){let t=e.split(/\s+/),
 n=t.findIndex(o=>Ml.test(o));if(e.startsWith("SHA256:"))throw new TypeError(`this is a fingerprint, and not ${Ge}`);if(e.startsWith("{"))throw new TypeError(`th\

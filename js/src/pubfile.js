@@ -9,8 +9,8 @@ const sshHead = join("\0\0\0\x0bssh-ed25519\0\0\0\x20"), infoHead = Uint8Array.o
 /** The first and last lines of RFC 4716 and of PEM. */
 const blockBegin = /^(---- BEGIN SSH2 PUBLIC KEY ----|-----BEGIN PUBLIC KEY-----)$/, blockEnd = /^(---- END SSH2 PUBLIC KEY ----|-----END PUBLIC KEY-----)$/;
 const keyTypes = /^(sk-)?(ssh-(ed25519|rsa|dss)|ecdsa-sha2-nistp\d{3})(-cert-v01)?(@openssh\.com)?$/;
-/** Those of sshd(8) and ssh-keygen(1). Any other word before a key is a principal. */
-const option = /=|(^|,)(restrict|cert-authority|verify-required|no-touch-required|(no-)?(pty|user-rc|(agent|port|x11)-forwarding))(,|$)/i;
+/** Those of sshd(8) and ssh-keygen(1), and markers like @revoked. Any other word before a key is a principal. */
+const option = /^@|=|(^|,)(restrict|cert-authority|verify-required|no-touch-required|(no-)?(pty|user-rc|(agent|port|x11)-forwarding))(,|$)/i;
 const sshKey = /AAAA[A-Za-z0-9+/]{60}/;
 
 const wanted = 'a public key like "ssh-ed25519 AAAA..."';

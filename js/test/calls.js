@@ -145,6 +145,7 @@ test("public keys are all read, or their form is named", async () => {
     `-----BEGIN PUBLIC KEY-----\n${spki.toString("base64")}\n-----END PUBLIC KEY-----\n`]) assert.equal(fingerprint(form), fingerprint(a.publicKey));
   for (const [form, message] of [
     [`restrict ${a.publicKey}`, /options/], [`from="10.0.0.1" ${a.publicKey}`, /options/], [`bob valid-before="20300101" ${a.publicKey}`, /options/], [`bob cert-authority ${a.publicKey}`, /options/],
+    [`@revoked ${a.publicKey}`, /options/], [`@cert-authority ${a.publicKey}`, /options/],
     [`${a.publicKey} ${b.publicKey}`, /several/], [a.publicKey + b.publicKey, /several/], [`${a.publicKey} bob${b.publicKey}`, /several/], [fingerprint(a.publicKey), /fingerprint/],
     ["ssh-rsa AAAAB3NzaC1yc2E", /ssh-rsa/], ["sk-ssh-ed25519@openssh.com AAAA", /security token/], [a.export(), /private/], [a, /publicKey/], [new Uint8Array(32), /raw/], ["", /empty/],
   ]) await invalid(() => topic.setWriters([form], signer), message);

@@ -597,7 +597,7 @@ s=ze,i=x=>Be.create(x),c=i(i(n+r)*i(n-r)),a=i(t*r),f=i(a*a),{value:l}=Xs(i(c*f))
 i(d*Sa)}else b=u;Yt(t*h,s)&&(r=i(-r));let g=i((n-r)*b);return Yt(g,s)&&(g=i(-g)),Be.toBytes(g)}equals(t){this.assertSame(t);let{X:r,Y:n}=this.ep,{X:o,Y:s}=t.ep,
 i=f=>Be.create(f),c=i(r*s)===i(n*o),a=i(n*s)===i(r*o);return c||a}is0(){return this.equals(e.ZERO)}};Zt.BASE=new Zt(Et.Point.BASE);Zt.ZERO=new Zt(Et.Point.ZERO);
 Zt.Fp=Be;Zt.Fn=Ba;var Ta={Point:Zt};var Qs=32,Js=G("\0\0\0\vssh-ed25519\0\0\0 "),ti=Uint8Array.of(48,42,48,5,6,3,43,101,112,3,33,0),ka=/^(---- BEGIN SSH2 PUBLIC KEY ----|-----BEGIN PUBLIC KEY-----)$/,
-Na=/^(---- END SSH2 PUBLIC KEY ----|-----END PUBLIC KEY-----)$/,Ua=/^(sk-)?(ssh-(ed25519|rsa|dss)|ecdsa-sha2-nistp\d{3})(-cert-v01)?(@openssh\.com)?$/,La=/=|(^|,)(restrict|cert-authority|verify-required|no-touch-required|(no-)?(pty|user-rc|(agent|port|x11)-forwarding))(,|$)/i,
+Na=/^(---- END SSH2 PUBLIC KEY ----|-----END PUBLIC KEY-----)$/,Ua=/^(sk-)?(ssh-(ed25519|rsa|dss)|ecdsa-sha2-nistp\d{3})(-cert-v01)?(@openssh\.com)?$/,La=/^@|=|(^|,)(restrict|cert-authority|verify-required|no-touch-required|(no-)?(pty|user-rc|(agent|port|x11)-forwarding))(,|$)/i,
 Ra=/AAAA[A-Za-z0-9+/]{60}/,Ee='a public key like "ssh-ed25519 AAAA..."',qa=e=>new TypeError(`this key has the type ${e}: writers have plain Ed25519 keys, not ce\
 rtificates or keys on a security token`),tr=(e,t)=>t?.length===e.length+Qs&&F(t.subarray(0,e.length),e)?t.slice(e.length):null;function Ha(e){let t=e.split(/\s+/),
 r=t.findIndex(o=>Ua.test(o));if(e.startsWith("SHA256:"))throw new TypeError(`this is a fingerprint, and not ${Ee}`);if(e.startsWith("{"))throw new TypeError(`th\
