@@ -150,6 +150,8 @@ class Arguments(Case):
         pem = PRIVATE.public_key().public_bytes(s.Encoding.PEM, s.PublicFormat.SubjectPublicKeyInfo)
         for form in f"\ufeff{A} a b\r\n", f"a@example.org,b {A}", f'"a b" {A}', rfc4716, pem, A.encode("utf-16"), PRIVATE.public_key():
             self.assertEqual(public_keys([form]), (A,))
+        file.write_bytes(PRIVATE.public_key().public_bytes(s.Encoding.DER, s.PublicFormat.SubjectPublicKeyInfo))
+        self.assertEqual(public_keys([file, file.read_bytes()]), (A,))
         file.write_text(f"# both\n{rfc4716}\n{B}\n{A}", "utf-16", newline="\r\n")
         self.assertEqual(public_keys(file), (A, B))
         self.assertEqual(public_keys(f"{A} a\n{B} b"), (A, B))
@@ -168,6 +170,7 @@ class Arguments(Case):
             (ec.generate_private_key(ec.SECP256R1()).public_key(), "ECDSA"),
             (rfc4716.replace("---- END", "# END") + rfc4716, "last line"),
             (SIGNER.export(), "private key"),
+            ('{"kty": "OKP", "crv": "Ed25519"}', "JSON Web Key"),
             ("SHA256:abc", "fingerprint"),
             (A[:-4], "cut off"),
             ("\n", "no key"),

@@ -11,7 +11,7 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PublicKey
 from cryptography.hazmat.primitives.serialization import load_der_public_key
 
 from ._arguments import decode_text, mistyped
-from ._config import read_text
+from ._config import read_bytes
 from ._entry import key_bytes, key_text
 from ._members import from_base64
 
@@ -22,6 +22,7 @@ BLOB = re.compile("AAAA[A-Za-z0-9+/]{40,}")
 # The options of authorized_keys and allowed_signers that have no value, and would otherwise look like a principal.
 OPTION = re.compile("restrict|cert-authority|verify-required|(no-)?(pty|user-rc|touch-required|(agent|port|x11)-forwarding)", re.IGNORECASE)
 ENDS = {"---- BEGIN SSH2 PUBLIC KEY ----": "---- END SSH2 PUBLIC KEY ----", "-----BEGIN PUBLIC KEY-----": "-----END PUBLIC KEY-----"}
+SPKI = bytes.fromhex("302a300506032b6570032100")  # precedes an Ed25519 key in DER (RFC 8410, section 4)
 EXPECTED = 'a public key is like "ssh-ed25519 AAAA...", or a pathlib.Path of a file with such lines'
 
 
@@ -85,7 +86,12 @@ def _of_line(line: str) -> str:
     words = line.split()
     at = next((i for i in range(len(words) - 1) if re.match("(ssh|sk|ecdsa)-", words[i]) and words[i + 1].startswith("AAAA")), None)
     if at is None:
-        forms = {"SHA256:": "a fingerprint", "-----BEGIN CERTIFICATE": "an X.509 certificate", "AAAA": "a key without its type"}
+        forms = {
+            "SHA256:": "a fingerprint",
+            "-----BEGIN CERTIFICATE": "an X.509 certificate",
+            "AAAA": "a key without its type",
+            "{": "JSON, such as a JSON Web Key",
+        }
         raise ValueError(next((f"this is {form}: " for start, form in forms.items() if line.startswith(start)), "") + EXPECTED)
     key, before = _of_blob(words[at + 1]), " ".join(words[:at])
     if words[at] != "ssh-ed25519":
@@ -112,8 +118,10 @@ def _of_text(text: str) -> list[str]:
 
 def _of_any(given: object) -> list[str]:
     if isinstance(given, os.PathLike):
-        return _of_text(read_text(given))
+        given = read_bytes(given)
     if isinstance(given, bytes | bytearray):
+        if given[:-32] == SPKI:
+            return [key_text(bytes(given[-32:]))]
         return _of_text(decode_text(given))
     return _of_text(given) if isinstance(given, str) else [_of_object(given)]
 
