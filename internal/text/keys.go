@@ -4,6 +4,7 @@ import (
 	"encoding/base64"
 	"encoding/hex"
 	"regexp"
+	"strconv"
 	"strings"
 	"sync"
 )
@@ -26,6 +27,8 @@ var (
 	secretRun = regexp.MustCompile(`[\w+/=%-]{20,}`)
 	digitRun  = regexp.MustCompile(`[A-Za-z0-9+/]{40,}`)
 	byteList  = regexp.MustCompile(`^\D*(?:\d{1,3}[, ]\s*){31,63}\d{1,3}\W*$`)
+	pyBytes   = regexp.MustCompile(`^(?:bytearray\()?b['"](?:.*?\\x[0-9a-f]{2}){8}`)
+	base32Key = regexp.MustCompile(`^(?:[A-Z2-7]{52}|[A-Z2-7]{103})=*$`)
 	keyType   = regexp.MustCompile(`^(?i:ed25519):`)
 	lineBreak = strings.NewReplacer(`\n`, "", `\r`, "", "\n", "", "\r", "", " ", "", "\t", "", ":", "", "-", "+", "_", "/")
 )
@@ -66,7 +69,10 @@ func MayBePrivateKey(text string) bool {
 	if err != nil && random(text) {
 		data, _ = base64.RawStdEncoding.DecodeString(strings.TrimRight(lineBreak.Replace(text), "="))
 	}
-	return len(data) == 32 || len(data) == 64 || byteList.MatchString(text)
+	if len(data) == 32 || len(data) == 64 || byteList.MatchString(text) || pyBytes.MatchString(text) || base32Key.MatchString(text) {
+		return true
+	}
+	return len(data) > 32 && MayBePrivateKey(string(data)) // as in a Kubernetes secret
 }
 
 // random tells base64 from a path or a name of the same length. Of 43 random digits, 17 are capitals on average.
@@ -107,7 +113,7 @@ func Withhold(given string) {
 	}
 	parts := secretRun.FindAllString(given, -1) // without the words around them, which messages have too
 	if parts == nil {
-		parts = []string{given}
+		parts = []string{given, strconv.Quote(given)}
 	}
 	for _, part := range parts {
 		for i := 0; i+piece <= len(part); i++ {

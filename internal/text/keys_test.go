@@ -3,10 +3,12 @@ package text_test
 import (
 	"crypto/ed25519"
 	"crypto/sha256"
+	"encoding/base32"
 	"encoding/base64"
 	"encoding/pem"
 	"fmt"
 	"net/url"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -52,6 +54,17 @@ func TestWithholdKeysAsProgramsPrintThem(t *testing.T) {
 		"Python's dict": func(seed []byte) (string, string) {
 			d := base64.RawURLEncoding.EncodeToString(seed)
 			return "{'kty': 'OKP', 'crv': 'Ed25519', 'd': '" + d + "'}", d
+		},
+		"Python's bytes": func(seed []byte) (string, string) {
+			escaped := `\x` + strings.ReplaceAll(fmt.Sprintf("% x", seed), " ", `\x`)
+			return "b'" + escaped + "'", strconv.Quote(escaped)
+		},
+		"base32": func(seed []byte) (string, string) {
+			return base32.StdEncoding.EncodeToString(seed), base32.StdEncoding.EncodeToString(seed)
+		},
+		"base64 twice": func(seed []byte) (string, string) {
+			twice := digits([]byte(digits(seed) + "\n"))
+			return twice, twice
 		},
 		"with its type": func(seed []byte) (string, string) { return "ed25519:" + digits(seed), digits(seed) },
 		"in a URL": func(seed []byte) (string, string) {
