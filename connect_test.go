@@ -6,6 +6,8 @@ import (
 	"encoding/base64"
 	"encoding/hex"
 	"encoding/pem"
+	"errors"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
@@ -53,4 +55,10 @@ func TestOpeningAClientRepeatsNoSecret(t *testing.T) {
 	secret := base64.StdEncoding.EncodeToString(der)
 	_, err = abad.OpenClient(roster, secret) // every node would get it
 	check("the token", secret, err)
+}
+
+func TestRecoverSaysThatAHomeDoesNotExist(t *testing.T) {
+	if err := abad.Recover(t.Context(), filepath.Join(t.TempDir(), "absent")); !errors.Is(err, fs.ErrNotExist) {
+		t.Errorf("got %v, want fs.ErrNotExist", err)
+	}
 }

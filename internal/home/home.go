@@ -256,8 +256,8 @@ func (h *Home) useCoinKey(path string, data []byte) error {
 // LoadWithoutShare reads the home of a node that has lost its share of the threshold key. CoinKey
 // is nil.
 func LoadWithoutShare(dir string) (*Home, error) {
-	if !exists(dir) {
-		return nil, noHome(dir, ClusterFile)
+	if _, err := os.Stat(dir); err != nil && dir != "" { // later errors would repeat a key that is given as the name
+		return nil, fmt.Errorf("the home %s: %w", text.Redact(text.HideKey(dir)), errors.Unwrap(err))
 	}
 	h := &Home{Dir: dir}
 	for _, step := range []func() error{h.checkFormats, h.loadRoster, h.loadNodeKey, h.loadConfig, h.checkData} {
