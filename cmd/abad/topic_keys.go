@@ -119,6 +119,12 @@ var (
 	publicKeyText = regexp.MustCompile(`AAAA|BEGIN |SHA256:|MD5:|^MCow|^age1\w{58}|^\s*[{\[]|^(?:ssh|ecdsa|sk)-\S+ |^(?:[0-9a-f]{2}:){15}`)
 )
 
+// hasOtherKey reports whether a text with fingerprints may have a key in another form too.
+func hasOtherKey(arg string) bool {
+	lines := strings.Split(fingerprint.ReplaceAllString(arg, "\x00"), "\n")
+	return slices.ContainsFunc(lines, otherKey.MatchString)
+}
+
 // publicKeys reads arguments that are files with keys, keys, or fingerprints. A fingerprint must be that of a known key, or
 // of a .pub file in the working directory. what names the arguments in errors.
 func publicKeys(what string, known []topic.Key, args ...string) (keys []topic.Key, err error) {
@@ -129,7 +135,7 @@ func publicKeys(what string, known []topic.Key, args ...string) (keys []topic.Ke
 		case !noFile:
 		case text.IsPrivateKey(arg):
 			err = errors.New("it is a private key: pass the public key, or the name of a file")
-		case len(fingerprintsIn(arg)) > 0 && slices.ContainsFunc(strings.Split(fingerprint.ReplaceAllString(arg, "\x00"), "\n"), otherKey.MatchString):
+		case len(fingerprintsIn(arg)) > 0 && hasOtherKey(arg):
 			err = hintf(errors.New("it has more than whole SHA256 fingerprints, perhaps another key"), "pass each key in an argument of its own")
 		case len(fingerprintsIn(arg)) > 0:
 			some, err = keysWith(fingerprintsIn(arg), known)

@@ -175,14 +175,16 @@ func printTopicLog(c *cli.Context) error {
 		limit = cmp.Or(limit, c.Int("last")) // and not those that come meanwhile
 	}
 	return withTrustAnd(c, client.Config{}, func(node *client.Client, t trust) (err error) {
-		findWriter := func() (err error) { q.Writer, err = writerFlag(c, node, q.Topic); return err }
-		if c.IsSet("writer") && follow {
-			err = outwaitProxy(c, findWriter)
-		} else if c.IsSet("writer") {
-			err = findWriter()
-		}
-		if err != nil {
-			return err
+		if c.IsSet("writer") {
+			findWriter := func() (err error) { q.Writer, err = writerFlag(c, node, q.Topic); return err }
+			if follow {
+				err = outwaitProxy(c, findWriter)
+			} else {
+				err = findWriter()
+			}
+			if err != nil {
+				return err
+			}
 		}
 		r := &topicReader{entryPrinter: p, node: node, trust: t, query: q, bounds: bounds, limit: limit}
 		if follow {
