@@ -58,8 +58,10 @@ func setAside(dir string) error {
 	return system.SyncDir(dir)
 }
 
-func removeAsides(dir string) (err error) {
-	for _, path := range asides(dir) {
+func removeAsides(dir string) error { return removeAll(asides(dir)) }
+
+func removeAll(paths []string) (err error) {
+	for _, path := range paths {
 		err = errors.Join(err, os.RemoveAll(path))
 	}
 	return err
@@ -147,11 +149,11 @@ type keyValue struct {
 // may pass. It writes only if LevelDB has to find its tables anew.
 func scanDamaged(path, prefix, from string) iter.Seq2[keyValue, error] {
 	return func(yield func(keyValue, error) bool) {
-		read := func(db *leveldb.DB, err error) error {
+		read := func(db *leveldb.DB, disk *files, err error) error {
 			if err != nil {
 				return err
 			}
-			defer db.Close()
+			defer disk.close(db)
 			it := db.NewIterator(util.BytesPrefix([]byte(prefix)), &opt.ReadOptions{DontFillCache: true})
 			defer it.Release()
 			for some := it.Seek([]byte(from)); some; some = it.Next() {
@@ -162,13 +164,13 @@ func scanDamaged(path, prefix, from string) iter.Seq2[keyValue, error] {
 			}
 			return it.Error()
 		}
-		lenient := options // skips blocks with a wrong checksum
+		lenient := options // skips blocks with a wrong checksum, or an unreadable page
 		lenient.Strict = opt.StrictManifest | opt.StrictJournalChecksum | opt.StrictBlockChecksum
 		readOnly := lenient
 		readOnly.ReadOnly = true
-		err := classify(read(leveldb.OpenFile(path, &readOnly)))
+		err := classify(path, read(openLevelDB(leveldb.Open, path, &readOnly)))
 		if _, ofSystem := errors.AsType[syscall.Errno](err); err != nil && !ofSystem {
-			err = classify(read(leveldb.RecoverFile(path, &lenient)))
+			err = classify(path, read(openLevelDB(leveldb.Recover, path, &lenient)))
 		}
 		if err != nil && !errors.Is(err, errDamaged) {
 			yield(keyValue{}, err)

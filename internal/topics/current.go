@@ -2,7 +2,6 @@ package topics
 
 import (
 	"bytes"
-	"cmp"
 	"encoding/binary"
 	"errors"
 	"fmt"
@@ -14,7 +13,6 @@ import (
 
 	"abad/api"
 	"abad/bft"
-	"abad/internal/system"
 	"abad/internal/topictree"
 	"abad/topic"
 )
@@ -79,7 +77,7 @@ func isCurrent(r topictree.Record, e *topic.Signed) bool {
 // currentValues is the database of slots. One goroutine writes, and any may read.
 type currentValues struct{ db *database }
 
-// openValues opens the database in the directory of a store, and completes a repair.
+// openValues opens the database in the directory of a store.
 func openValues(dir string) (currentValues, error) {
 	strict, path := options, filepath.Join(dir, valuesDir)
 	strict.Strict |= opt.StrictJournal // or LevelDB would pass over a lost write
@@ -87,11 +85,7 @@ func openValues(dir string) (currentValues, error) {
 	if err != nil {
 		return currentValues{}, ofValues(err)
 	}
-	c := currentValues{db}
-	if aside := filepath.Join(dir, damagedValuesDir); exists(aside) {
-		err = c.salvage(aside)
-	}
-	return c, err
+	return currentValues{db}, nil
 }
 
 // readSwept is [currentValues.swept] without a write, which opening the database would need.
@@ -109,35 +103,6 @@ func readSwept(dir string) (swept, error) {
 func exists(path string) bool {
 	_, err := os.Stat(path)
 	return !errors.Is(err, fs.ErrNotExist)
-}
-
-// setValuesAside makes room for a new database, whose sweep of the whole journal finds out what is lost.
-func setValuesAside(dir string) error {
-	path, aside := filepath.Join(dir, valuesDir), filepath.Join(dir, damagedValuesDir)
-	if exists(aside) { // the repair itself has failed
-		return os.RemoveAll(path)
-	}
-	if err := os.Rename(path, aside); err != nil {
-		return err
-	}
-	return system.SyncDir(dir)
-}
-
-// salvage copies the slots that can be read, because they may be the last in the cluster. Then it deletes the damaged database.
-func (c currentValues) salvage(aside string) error {
-	for item, err := range scanDamaged(aside, slotKey, slotKey) {
-		if err == nil && c.db.size >= flushBytes {
-			err = c.flush()
-		}
-		if err != nil {
-			return err
-		}
-		c.db.put(item.key, item.value)
-	}
-	if err := c.flush(); err != nil {
-		return err
-	}
-	return cmp.Or(os.RemoveAll(aside), system.SyncDir(filepath.Dir(aside)))
 }
 
 func (c currentValues) slot(name string) (s slot, known bool, err error) {

@@ -1,13 +1,16 @@
 package topics
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
 	"maps"
+	"math"
 	"slices"
 	"strings"
 	"sync"
+	"syscall"
 
 	"github.com/syndtr/goleveldb/leveldb"
 	lderrors "github.com/syndtr/goleveldb/leveldb/errors"
@@ -34,6 +37,8 @@ type database struct {
 
 	mu     sync.RWMutex
 	files  *leveldb.DB       // nil: there are none yet
+	disk   *files            // beneath them
+	full   error             // why they could not be opened for writing
 	recent map[string][]byte // nil: deleted
 	size   int               // of what was put into recent, in bytes
 	closed bool
@@ -44,6 +49,7 @@ var options = opt.Options{
 	WriteBuffer: 8 * opt.MiB, BlockCacheCapacity: 32 * opt.MiB, OpenFilesCacheCapacity: 128,
 	CompactionTableSize: 8 * opt.MiB, CompactionTotalSize: 16 * opt.MiB, DisableSeeksCompaction: true, DisableLargeBatchTransaction: true,
 	Filter: filter.NewBloomFilter(10), Compression: opt.NoCompression, Strict: opt.DefaultStrict | opt.StrictManifest,
+	MaxManifestFileSize: math.MaxInt64, // LevelDB loses a write when it begins a new one, except at a start
 }
 
 func openDatabase(dir string, exists bool) (*database, error) {
@@ -53,17 +59,42 @@ func openDatabase(dir string, exists bool) (*database, error) {
 func openDatabaseWith(dir string, exists bool, o *opt.Options) (d *database, err error) {
 	d = &database{dir: dir, options: o, recent: map[string][]byte{}}
 	if exists {
-		d.files, err = leveldb.OpenFile(dir, o)
+		err = d.open()
 	}
-	return d, classify(err)
+	return d, err
 }
 
-func classify(err error) error {
-	if lderrors.IsCorrupted(err) || errors.Is(err, fs.ErrNotExist) {
-		return fmt.Errorf("%w: %v", errDamaged, err)
+// open falls back to reading only, because LevelDB needs room to start. The caller holds mu, or is alone.
+func (d *database) open() (err error) {
+	if d.files != nil {
+		d.disk.close(d.files)
+	}
+	d.files, d.disk, err = openLevelDB(leveldb.Open, d.dir, d.options)
+	if d.full, err = nil, classify(d.dir, err); !lacksRoom(err) {
+		return err
+	}
+	readOnly := *d.options
+	readOnly.ReadOnly = true
+	if d.files, d.disk, _ = openLevelDB(leveldb.Open, d.dir, &readOnly); d.files == nil {
+		return err
+	}
+	d.full = err
+	return nil
+}
+
+func classify(dir string, err error) error {
+	switch {
+	case err == nil:
+	case lderrors.IsCorrupted(err) || errors.Is(err, fs.ErrNotExist):
+		return fmt.Errorf("%w: %s: %v", errDamaged, dir, err)
+	case strings.Contains(err.Error(), syscall.ENOSPC.Error()), strings.Contains(err.Error(), syscall.EDQUOT.Error()): // LevelDB keeps only the text of some
+		return fmt.Errorf("%w (%v)", errNoRoom, err)
 	}
 	return err
 }
+
+// lacksRoom is also true at a quota, which only a failed write shows.
+func lacksRoom(err error) bool { return errors.Is(err, errNoRoom) || system.NoRoom(err) }
 
 // find returns nil if there is no such key. Do not change the result.
 func (d *database) find(key string) ([]byte, error) {
@@ -77,9 +108,9 @@ func (d *database) find(key string) ([]byte, error) {
 	}
 	value, err := d.files.Get([]byte(key), nil)
 	if err == leveldb.ErrNotFound {
-		return nil, nil
+		value, err = nil, nil
 	}
-	return value, classify(err)
+	return value, d.disk.check(err)
 }
 
 // get is find for a key that must be there.
@@ -113,7 +144,7 @@ func (d *database) keys(prefix, after string, limit int) (keys []string, err err
 				keys = append(keys, string(it.Key()))
 			}
 		}
-		err = classify(it.Error())
+		err = d.disk.check(it.Error())
 	}
 	for key, value := range d.recent {
 		if value != nil && key > after && strings.HasPrefix(key, prefix) {
@@ -126,16 +157,10 @@ func (d *database) keys(prefix, after string, limit int) (keys []string, err err
 
 // flush makes all writes durable, or none. Only the goroutine that puts may call it.
 func (d *database) flush() error {
-	files := d.files
-	if files == nil {
-		var err error
-		if files, err = leveldb.OpenFile(d.dir, d.options); err != nil {
-			return classify(err)
-		}
-		d.mu.Lock()
-		d.files = files
-		d.mu.Unlock()
+	if err := d.openForWriting(); err != nil {
+		return err
 	}
+	files := d.files
 	writes := leveldb.MakeBatch(d.size + 8*len(d.recent))
 	for _, key := range slices.Sorted(maps.Keys(d.recent)) { // LevelDB inserts these faster
 		if value := d.recent[key]; value == nil {
@@ -144,19 +169,31 @@ func (d *database) flush() error {
 			writes.Put([]byte(key), value)
 		}
 	}
-	if err := files.Write(writes, &opt.WriteOptions{Sync: true}); err != nil {
-		return classify(err)
+	if err := d.disk.check(files.Write(writes, &opt.WriteOptions{Sync: true})); err != nil {
+		return err
 	}
 	d.mu.Lock()
 	d.recent, d.size = map[string][]byte{}, 0
 	d.mu.Unlock()
-	return classify(system.SyncDir(d.dir)) // LevelDB does not sync the name of a new journal
+	return classify(d.dir, system.SyncDir(d.dir)) // LevelDB does not sync the name of a new journal
+}
+
+func (d *database) openForWriting() error {
+	if d.files != nil && d.full == nil {
+		return nil
+	}
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	had := d.files != nil
+	err := d.open()
+	d.closed = d.closed || had && err != nil // or it would look empty
+	return cmp.Or(err, d.full)
 }
 
 func (d *database) close() {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if d.closed = true; d.files != nil {
-		_ = d.files.Close() // all that counts is synced
+		d.disk.close(d.files)
 	}
 }

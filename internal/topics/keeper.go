@@ -50,6 +50,7 @@ type keeper struct {
 	values   currentValues
 	swept    swept
 	imported bool
+	damaged  []string // databases that have yet to be salvaged
 	noSpare  bool     // the spare file could not be made since the disk was last low
 	sources  []source // one for each peer
 	next     int      // of the sources
@@ -59,7 +60,7 @@ type keeper struct {
 func (s *Service) keepValues(ctx context.Context) {
 	dir := s.conf.Dir
 	if s.conf.PruneCurrent {
-		err := errors.Join(os.RemoveAll(filepath.Join(dir, valuesDir)), os.RemoveAll(filepath.Join(dir, damagedValuesDir)), dropSpare(dir), s.dropBackedUpValues())
+		err := errors.Join(os.RemoveAll(filepath.Join(dir, valuesDir)), removeAll(damagedValues(dir)), dropSpare(dir), s.dropBackedUpValues())
 		if err != nil {
 			s.conf.Log.Warn("cannot delete the current values of topics", "err", err)
 		}
@@ -73,6 +74,7 @@ func (s *Service) keepValues(ctx context.Context) {
 		} else if stored, failed := readSwept(dir); failed == nil { // a full disk is pruned although the database does not open
 			s.update(func() { s.keeping.swept = stored })
 		}
+		s.noteRefusal(err)
 		damaged := errors.Is(err, errValuesDamaged)
 		if damaged {
 			s.conf.Log.Warn("repairing the current values of topics", "why", err)
@@ -104,6 +106,14 @@ func (s *Service) keepOpen(ctx context.Context, values currentValues) error {
 		return err
 	}
 	k := &keeper{Service: s, values: values, swept: stored, sources: make([]source, len(s.conf.Peers))}
+	if k.damaged = damagedValues(s.conf.Dir); stored.Records == 0 {
+		if err := k.salvage(ctx, nil); err != nil {
+			return err
+		}
+	}
+	if len(k.damaged) > 0 {
+		s.conf.Log.Warn("the repair of the current values of topics waits for free space", "dir", k.damaged[0])
+	}
 	if unasked {
 		k.askAnew()
 	}
@@ -162,7 +172,12 @@ func (k *keeper) step(ctx context.Context) (busy bool, err error) {
 		k.awaitUntil(time.Time{})
 		return false, nil
 	}
-	if !k.noSpare && v.Records > 0 && v.height > spareFrom {
+	if k.swept.Height >= lacking {
+		if err := k.salvage(ctx, v); err != nil {
+			return false, err
+		}
+	}
+	if !k.noSpare && v.Records > 0 && v.height > spareFrom && k.roomToSpare() {
 		k.reserveRoom()
 	}
 	return k.fetchValues(ctx, *v)
@@ -174,7 +189,8 @@ func (k *keeper) reserveRoom() {
 	if err != nil {
 		k.conf.Log.Warn("cannot reserve room for the current values of topics", "err", err)
 	}
-	if k.noSpare = err != nil; !whole && !k.noSpare {
+	k.noteRefusal(err)
+	if k.noSpare = err != nil && !lacksRoom(err); !whole && err == nil {
 		pace.Wake(k.sweep)
 	}
 }

@@ -2,6 +2,7 @@
 // for it.
 //
 //	state.go     the rule, and how the index grows; index.go reads it, and database.go stores it
+//	files.go     what LevelDB may take for damage; torn.go finds the end of a write that has failed
 //	garbage.go   deletes the nodes of old versions
 //	service.go   opens the index, and says what may be pruned; applier.go feeds it the blocks
 //	append.go    the door for new entries; verified.go remembers those that have passed
@@ -10,6 +11,7 @@
 //	rebuild.go   the way back from a damaged index, by its own records; aside.go keeps and reads it
 //	recovery.go  the way back without those records: from any peer, or from a backup
 //	current.go   the values that outlive pruning; keeper.go copies them from the log, and supply.go from peers and backups
+//	salvage.go   what is left of them after damage
 //
 // Each entry with a good signature gets a record in the journal, whether it counts or not, and all else follows from that
 // list. The signed root covers it. So a copy that lacks blocks takes records from anybody, and needs no snapshot.
@@ -45,6 +47,8 @@ const (
 	checkpointStep = 256
 	// quietTrouble is how long trouble lasts until the log has it.
 	quietTrouble = 10 * time.Second
+	// quotaPause is how long a quota counts as used up after a write has met it.
+	quotaPause = time.Minute
 )
 
 // Config is what a [Service] needs.
@@ -121,6 +125,7 @@ type Service struct {
 	forgone    bool      // all peers but f have long answered without them, so readiness no longer waits
 	known      uint64    // the journal has at least so many records
 	offered    uint64    // a peer has offered the records up to this block, and there was no room
+	refused    time.Time // when a write last met a quota
 	keeping    keeping
 
 	saving    sync.Mutex
@@ -181,6 +186,7 @@ func (s *Service) Run(ctx context.Context) {
 			s.conf.Log.Warn("building the index of topics again", "why", err)
 			err = cmp.Or(s.discard(err), err)
 		}
+		s.noteRefusal(err)
 		if s.report(err); time.Since(began) > pauses.Max {
 			pauses.Reset()
 		}
@@ -250,6 +256,21 @@ func (s *Service) report(trouble error) {
 	s.trouble = trouble
 }
 
+// noteRefusal remembers a write that has failed although the disk seems to have room.
+func (s *Service) noteRefusal(err error) {
+	if room, _ := s.conf.Store.Room(); lacksRoom(err) && room >= store.RoomAmple {
+		s.update(func() { s.refused = time.Now() })
+	}
+}
+
+// roomToSpare reports whether there is room for work that can wait. It would take what pruning needs.
+func (s *Service) roomToSpare() bool {
+	room, _ := s.conf.Store.Room()
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return room >= store.RoomAmple && time.Since(s.refused) >= quotaPause
+}
+
 func (s *Service) knownRecords() uint64 {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -281,6 +302,7 @@ func (s *Service) Prunable(height uint64) uint64 {
 	s.mu.Lock()
 	durable, lost := s.durable, errors.Is(s.trouble, errNoSource) || s.fetching
 	blind, known, offered := s.shown == nil && lost, s.known, s.offered
+	refused := lacksRoom(s.keeping.trouble) || s.shown == nil && lacksRoom(s.trouble)
 	s.mu.Unlock()
 	if height = s.recordedUpTo(height, durable, lost); blind { // the keeper has no records to go by, and will ask the peers
 		return height
@@ -291,7 +313,7 @@ func (s *Service) Prunable(height uint64) uint64 {
 	}
 	kept := max(s.keptUpTo(height, records), min(height, safe))
 	if kept < height {
-		if room, _ := s.conf.Store.Room(); room == store.RoomNone {
+		if room, _ := s.conf.Store.Room(); room == store.RoomNone || refused {
 			_ = dropSpare(s.conf.Dir) // the keeper tells of a disk that stays full
 		}
 	}
@@ -302,7 +324,7 @@ func (s *Service) Prunable(height uint64) uint64 {
 func (s *Service) recordedUpTo(height uint64, durable checkpoint, lost bool) uint64 {
 	s.mu.Lock()
 	nowhere := s.nowhere
-	full, offered := errors.Is(s.trouble, errNoRoom), s.offered
+	full, offered := lacksRoom(s.trouble), s.offered
 	corrupt := errors.Is(s.trouble, store.ErrCorrupt)
 	s.mu.Unlock()
 	s.saving.Lock()
