@@ -96,7 +96,7 @@ func (s *Store) export(more Exporter, put func(key, value []byte) error) error {
 			value = codec.Marshal(formatRecord{badgerFormat, r.Identity})
 		case bytes.HasPrefix(key, keptPrefix(beaconKey)):
 			return exportKeptBeacon(key, value, put)
-		case string(key) == string(namedKey(progressName)), key[0] == takenKey && len(value) > 0, strings.IndexByte(ownFamilies, key[0]) < 0:
+		case isInternal(key), key[0] == takenKey && len(value) > 0, strings.IndexByte(ownFamilies, key[0]) < 0:
 			return nil
 		}
 		if key[0] == batchKey {
@@ -117,6 +117,11 @@ func (s *Store) export(more Exporter, put func(key, value []byte) error) error {
 		})
 	}
 	return err
+}
+
+// isInternal reports whether a record describes the files of a store, so that no backup has it.
+func isInternal(key []byte) bool {
+	return bytes.Equal(key, namedKey(progressName)) || bytes.Equal(key, namedKey(archivedName))
 }
 
 // exportNote gives the present data of a note.
@@ -209,7 +214,7 @@ func (o Options) checkBackup(r io.Reader) error {
 	known := false
 	err := readBackup(tee, func(_ int64, key, value []byte) error {
 		switch size, allowed := keySizes[key[0]]; {
-		case !allowed, string(key) == string(namedKey(progressName)):
+		case !allowed, isInternal(key):
 			return fmt.Errorf("%w: it has a record that only a store itself can write", ErrBackup)
 		case size > 0 && len(key) != size, len(key) < 2:
 			return fmt.Errorf("%w: it has a malformed key", ErrBackup)

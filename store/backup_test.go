@@ -168,7 +168,7 @@ func TestRestoreRefusesWhatOpenWould(t *testing.T) {
 		says   string
 	}{
 		{"an older format", of(7), "me", ErrVersion, "no release has written format 7"},
-		{"a newer format", of(format + 1), "me", ErrVersion, "the backup was written by a newer release (format 10, this program supports 9): run that release"},
+		{"a newer format", of(archiveFormat + 1), "me", ErrVersion, "the backup was written by a newer release (format 11, this program supports 10): run that release"},
 		{"another node", of(format), "you", ErrIdentity, ""},
 		{"a hole", hole, "me", ErrBackup, "damaged when the backup was taken"},
 		{"the right one", of(format), "me", nil, ""},

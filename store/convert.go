@@ -29,7 +29,7 @@ import (
 const oldFormat = 5
 
 // errOldFormat is the [ErrVersion] for a store that [Options].Convert can convert.
-var errOldFormat = fmt.Errorf("%w: the first release wrote it (format %d), and only abad start, reopen, inspect and restore convert it", ErrVersion, oldFormat)
+var errOldFormat = fmt.Errorf("%w: the first release wrote it (format %d), and only abad start, reopen and restore convert it", ErrVersion, oldFormat)
 
 // oldStoreDir returns where the old store stays.
 func oldStoreDir(dir string) string { return fmt.Sprintf("%s.format%d", followLink(dir), oldFormat) }
@@ -76,16 +76,16 @@ func (o Options) convert(dir string) error {
 		}
 	}
 	o.Log.Info("converting the store of the first release; the original is kept", "old", old)
-	return o.copyOld(dir, old)
-}
-
-// copyOld makes a new store in dir from the old one in another directory, which it reads through a store beside that.
-func (o Options) copyOld(dir, old string) error {
 	unlock, err := tryLock(old)
 	if err != nil {
 		return err
 	}
-	reads, beside := o, old+".reading"
+	return errors.Join(o.copyOld(dir, old, old+".reading"), unlock())
+}
+
+// copyOld makes a new store in dir from the old one in another directory, which it reads through a store in a third.
+func (o Options) copyOld(dir, old, beside string) error {
+	reads := o
 	reads.format, reads.reads = oldFormat, old
 	from, _, err := openStore(beside, reads) // it is never finished, so the next one begins anew
 	if err == nil {
@@ -94,7 +94,7 @@ func (o Options) copyOld(dir, old string) error {
 		}
 		err = errors.Join(err, from.Close())
 	}
-	return errors.Join(err, os.RemoveAll(beside), unlock())
+	return errors.Join(err, os.RemoveAll(beside))
 }
 
 func (o Options) convertFrom(from *Store, dir string, amend []func(*Store) error) error {

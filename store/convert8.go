@@ -30,6 +30,8 @@ const (
 	progressName = "\x00conversion"
 	// inOldStore is the size of a [stored] batch that is not converted.
 	inOldStore = -1
+	// newStoreInodes must be free for a conversion to begin.
+	newStoreInodes = 32
 )
 
 func isThere(path ...string) bool {
@@ -54,7 +56,7 @@ func (s *Store) beginConversion() error {
 		if old.close(); err != nil {
 			return err
 		}
-		if err := cmp.Or(checkFreeSpace(s.dir, databaseBytes+old.ownBytes), system.CheckInodes(s.dir, 2*databaseInodes)); err != nil {
+		if err := cmp.Or(checkFreeSpace(s.dir, tidyRoom+2*old.ownBytes), system.CheckInodes(s.dir, newStoreInodes)); err != nil {
 			return err
 		}
 		s.options.Log.Info("converting the store to format 9, which earlier releases cannot open")
@@ -62,7 +64,7 @@ func (s *Store) beginConversion() error {
 	}
 	if !isThere(staged) {
 		steps = append(steps,
-			func() error { return writeFormat(s.dir) },
+			func() error { return writeFormat(s.dir, format) },
 			func() error { return s.moveOld(moving) },
 			func() error { return moveDir(moving, staged) })
 	}
@@ -123,7 +125,9 @@ func (s *Store) setProgress(p progress) error {
 func (s *Store) loadOld() error {
 	data, err := s.get(namedKey(progressName))
 	if errors.Is(err, ErrNotFound) {
-		_ = os.RemoveAll(filepath.Join(s.dir, oldDir)) // a crash may have left it
+		if !s.readOnly {
+			_ = os.RemoveAll(filepath.Join(s.dir, oldDir)) // a crash may have left it
+		}
 		return nil
 	}
 	var p progress

@@ -13,10 +13,12 @@ import (
 	"math"
 	"os"
 	"path/filepath"
+	"runtime/debug"
 	"slices"
 	"sort"
 	"sync"
 	"sync/atomic"
+	"syscall"
 
 	"github.com/dgraph-io/badger/v4"
 	"github.com/dgraph-io/badger/v4/fb"
@@ -130,7 +132,9 @@ func (o *oldStore) loadLogs() (broken error) {
 	}
 	for _, path := range paths {
 		data, err := os.ReadFile(path)
-		if err != nil {
+		if errors.Is(err, syscall.EIO) {
+			broken = unreadable(filepath.Base(path), int64(len(data)))
+		} else if err != nil {
 			return err
 		}
 		var txn []oldEntry
@@ -260,13 +264,16 @@ func (o *oldStore) openTable(name string) (*oldTable, error) {
 	return t, nil
 }
 
-// tolerate calls a function that reads bytes that may be damaged, and reports whether it has ended.
-func (t *oldTable) tolerate(read func()) bool {
-	err := survive(func() error { read(); return nil })
-	if err != nil {
-		t.flawed.Store(true)
-	}
-	return err == nil
+// tolerate calls a function that reads mapped bytes, which may be damaged or unreadable, and reports whether it has ended.
+func (t *oldTable) tolerate(read func()) (ended bool) {
+	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
+	defer func() {
+		if recover() != nil {
+			t.flawed.Store(true)
+		}
+	}()
+	read()
+	return true
 }
 
 func (t *oldTable) close() bool { return t.data == nil || z.Munmap(t.data) == nil }

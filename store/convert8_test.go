@@ -77,7 +77,7 @@ func writeBadgerStore(t *testing.T, dir string, s *Store, found uint64, checksum
 	}
 	r, _, err := readRedo(dir, redoMagic, 0)
 	must(t, err, os.WriteFile(filepath.Join(dir, oldMarkFile), nil, 0o600))
-	r.file, err = openPages(filepath.Join(dir, redoFile), false)
+	r.file, err = disk{dir: dir, sync: false}.openPages(redoFile)
 	must(t, err)
 	copy(r.head, oldRedoMagic)
 	copy(r.head[len(redoMagic)+redoKeyLen:], headSum(r.head))

@@ -74,13 +74,12 @@ func outcome(t *testing.T, s *Store, dir string, m *model, what string) string {
 	return "whole"
 }
 
-// mayHappen has what damage can lead to, besides nothing. The others are indexes, or can be done without.
+// mayHappen has what damage can lead to, besides nothing. The others are indexes, have a copy, or can be done without.
 var mayHappen = map[string]string{
-	blocksDir: "repaired", namesDir: "repaired", valuesDir: "repaired", notesDir: "repaired", filesDir: "repaired", recordsName(0): "refused repaired",
+	blocksDir: "repaired", namesDir: "repaired", valuesDir: "repaired", notesDir: "repaired", filesDir: "repaired",
 }
 
-// Whatever byte changes, in an open store or a closed one, no record is wrong or absent: it is right, or it can be repaired, or
-// the store says that it is damaged.
+// Whatever byte changes, in an open store or a closed one, no record is wrong or absent: it is right, or it can be repaired.
 func TestAChangedByte(t *testing.T) {
 	tier.Slow(t)
 	from, m := stocked(t)
@@ -93,9 +92,7 @@ func TestAChangedByte(t *testing.T) {
 		if r.IntN(2) == 0 {
 			s = open(t, dir, Options{unsynced: true})
 		}
-		if _, err := os.Stat(filepath.Join(dir, name)); err == nil { // badger deletes an empty value log
-			changeByte(t, filepath.Join(dir, name), at, 1<<r.IntN(8))
-		}
+		changeByte(t, filepath.Join(dir, name), at, 1<<r.IntN(8))
 		what := fmt.Sprintf("seed %d, byte %d of %s, open: %t", seed, at, name, s != nil)
 		got := outcome(t, s, dir, m, what)
 		if kind, _, _ := strings.Cut(name, "/"); got != "whole" && !strings.Contains(mayHappen[kind], got) {
@@ -104,48 +101,8 @@ func TestAChangedByte(t *testing.T) {
 		seen[got]++
 		os.RemoveAll(dir)
 	}
-	if t.Log(seen); len(seen) != 3 {
+	if t.Log(seen); len(seen) != 2 {
 		t.Errorf("not all outcomes have occurred: %v", seen)
-	}
-}
-
-// Some bytes in the index of a table fail an assertion of badger's, which would end the process.
-func TestAChangedByteInTheIndexOfATable(t *testing.T) {
-	tier.Slow(t)
-	from, m := stocked(t)
-	data, err := os.ReadFile(filepath.Join(from, "000001.sst"))
-	must(t, err)
-	rest, _ := cutSized(data, 1)
-	blocks, _ := cutSized(rest, 1)
-	for at := len(blocks); at < len(blocks)+32; at++ {
-		s := open(t, crash(t, from), Options{unsynced: true})
-		changeByte(t, filepath.Join(s.dir, "000001.sst"), at, cmp.Or(data[at], 4))
-		m.check(t, s, fmt.Sprint("byte ", at))
-		s.Close()
-	}
-}
-
-// Readers that each tried to rebuild the records would keep the store from closing in time, and its node from replacing it.
-func TestLostRecordsAreRebuiltOnce(t *testing.T) {
-	dir, data := t.TempDir(), []byte("only this node has it")
-	s := open(t, dir, Options{unsynced: true})
-	must(t, s.SetMeta("name", data), s.Close())
-	var log bytes.Buffer
-	s, err := Open(dir, Options{Log: slog.New(slog.NewTextHandler(&log, nil)), unsynced: true})
-	must(t, err)
-	file, err := os.ReadFile(filepath.Join(dir, recordsName(0)))
-	must(t, err)
-	changeByte(t, filepath.Join(dir, recordsName(0)), bytes.Index(file, data), 1)
-	s.records.db.close()
-	s.records.db = nil
-	for range 5 {
-		if _, err := s.Meta("name"); !errors.Is(err, ErrDamaged) {
-			t.Errorf("%v, want ErrDamaged", err)
-		}
-	}
-	must(t, s.Close())
-	if count := strings.Count(log.String(), "rebuilding"); count != 1 {
-		t.Errorf("%d attempts to rebuild the records", count)
 	}
 }
 
@@ -163,18 +120,18 @@ func TestADeletedFile(t *testing.T) {
 	}
 }
 
-// Nothing is lost with the indexes: badger, the digests and the tables of the segments. That holds after a crash too.
+// Nothing is lost with the indexes: the digests and the tables of the segments. That holds after a crash too.
 func TestWithoutAnyIndex(t *testing.T) {
 	from, m := stocked(t)
 	s := open(t, from, Options{})
 	m.grow(t, s, 30)
 	dir := crash(t, from)
 	for _, name := range filesOf(t, dir) {
-		if isBadgers(name) || strings.HasPrefix(name, hashesDir) {
+		if strings.HasPrefix(name, hashesDir) {
 			must(t, os.Remove(filepath.Join(dir, name)))
 		}
 	}
-	for _, r := range s.allSeries() {
+	for _, r := range []*series{s.blocks, s.names, s.values, s.notes} {
 		f, err := os.OpenFile(filepath.Join(dir, r.fileName(0)), os.O_RDWR, 0)
 		must(t, err)
 		table := make([]byte, r.firstFrame())

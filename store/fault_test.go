@@ -2,16 +2,13 @@ package store
 
 import (
 	"errors"
-	"fmt"
 	"os"
 	"path/filepath"
-	"runtime"
 	"slices"
 	"syscall"
 	"testing"
 
 	"abad/bft"
-	"abad/internal/tier"
 )
 
 func TestNoWriteAfterTheFirstFailure(t *testing.T) {
@@ -104,33 +101,6 @@ func TestStoreFailsBeforeTheDiskIsFull(t *testing.T) {
 	}
 	if _, err := s.Meta("m"); !errors.Is(err, ErrNotFound) {
 		t.Errorf("it was written: %v", err)
-	}
-}
-
-// If badger cannot make a table, it tries again for ever. The store closes all the same, and can be opened meanwhile.
-func TestBadgerCannotBeClosed(t *testing.T) {
-	tier.Slow(t)
-	dir := t.TempDir()
-	s := open(t, dir, Options{})
-	d := putBatch(t, s, 1, 5000)
-	taken := func(do func(string) error) {
-		for n := range 100 {
-			if err := do(filepath.Join(dir, fmt.Sprintf("%06d.sst", n))); err != nil {
-				t.Fatal(err)
-			}
-		}
-	}
-	taken(func(path string) error { return os.Mkdir(path, 0o700) })
-	if err := s.Close(); err != nil {
-		t.Errorf("closed: %v", err)
-	}
-	s = open(t, dir, Options{})
-	if _, err := s.Batch(d); err != nil || s.records.db.dir != "" {
-		t.Errorf("badger is in %q, %v", s.records.db.dir, err)
-	}
-	taken(os.Remove)
-	for _, is := closing.Load(dir); is; _, is = closing.Load(dir) {
-		runtime.Gosched()
 	}
 }
 

@@ -131,7 +131,7 @@ func TestPagesWithoutDirectWrites(t *testing.T) {
 	if err := os.WriteFile(path, nil, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	f, err := openPages(path, true) // no page can be read from an empty file
+	f, err := disk{sync: true}.openPages(path) // no page can be read from an empty file
 	if err != nil {
 		t.Fatal(err)
 	}

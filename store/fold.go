@@ -86,19 +86,24 @@ func (s *Store) fold(entries []entry, writes uint64, durable func()) error {
 			own = append(own, e)
 		}
 	}
-	var changes []change
+	moved, own, err := s.planArchive(own)
+	if err != nil {
+		return err
+	}
+	var changes []record
 	var files errgroup.Group // their syncs can share a request to the disk
 	files.Go(func() error { return s.writeBlocks(entries, before.Height) })
 	files.Go(func() error { return s.writeValues(entries, before.Height) })
 	files.Go(func() error { return s.writeNames(entries) })
 	files.Go(func() error { return s.writeBeacons(entries) })
+	files.Go(func() error { return s.writeArchive(moved) })
 	files.Go(func() (err error) { next.Notes, err = s.writeNotes(entries, before.Notes); return err })
 	files.Go(func() (err error) { changes, next.Records, err = s.records.write(own); return err })
 	if err := files.Wait(); err != nil {
 		return err
 	}
-	// The index has what readers see, which the entries of a large write are not yet. A start finds them again, but for repairs.
-	if _, _, fresh := s.hashes.snapshot(); repairs || fresh >= maxFresh || next.Height-next.Indexed.Height >= maxFresh {
+	// The index has what readers see, which the entries of a large write are not yet. A start finds them again, but for repairs and the archive.
+	if _, _, fresh := s.hashes.snapshot(); repairs || len(moved) > 0 || fresh >= maxFresh || next.Height-next.Indexed.Height >= maxFresh {
 		if err := s.flushHashes(&next, entries); err != nil {
 			return err
 		}
@@ -107,6 +112,7 @@ func (s *Store) fold(entries []entry, writes uint64, durable func()) error {
 	if err := s.setHead(next); err != nil {
 		return err
 	}
+	s.archive.count.Add(uint64(len(moved)))
 	durable()
 	if err := s.records.apply(changes, next.Records); err != nil {
 		return err
@@ -158,15 +164,34 @@ func (s *Store) reindex(after indexed, visit func(key []byte, number uint64)) er
 	return s.eachNote(after.Notes, func(number uint64, e entry) error { visit(e.key, number|noteBit); return nil })
 }
 
-// rewriteRecords rewrites the file of records if it is damaged, or mostly garbage. The latter can wait for room.
+// rewriteDue reports whether the file of records is damaged, has no copy, or is mostly garbage. That can wait for room, and all but
+// damage can wait until the file is small.
+func (s *Store) rewriteDue() bool {
+	e := s.folded().Records
+	untidy := e.End >= 2*e.Live+spareGarbage || s.records.lacksCopy()
+	return (s.rewrite.Load() || untidy && !s.archiveDue(0)) && s.hasRoomFor(2*uint64(e.Live))
+}
+
 func (s *Store) rewriteRecords() error {
-	next := *s.folded()
-	e := next.Records
-	if !s.rewrite.Swap(false) && (e.End < 2*e.Live+spareGarbage || checkFreeSpace(s.dir, uint64(e.Live)+databaseBytes) != nil) {
+	if !s.rewriteDue() {
 		return nil
 	}
-	return s.records.rewrite(func(e extent) error {
-		next.Records = e
-		return s.setHead(next)
-	})
+	damaged := s.rewrite.Swap(false)
+	records, err := s.records.rewrite()
+	if outOfSpace(err) {
+		s.NoteShortage()
+		s.rewrite.CompareAndSwap(false, damaged)
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	next := *s.folded()
+	next.Records = records.extent
+	if err := s.setHead(next); err != nil {
+		records.close()
+		return err
+	}
+	s.records.replace(records)
+	return nil
 }

@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"strconv"
 	"strings"
+	"syscall"
 
 	"abad/bft"
 	"abad/internal/codec"
@@ -18,14 +19,30 @@ import (
 // format is the version of the store's files. Format 8 had the same records, and blocks by the same rules, all in badger.
 const format = 9
 
+// archiveFormat is [format] with an [archive], whose records release 0.4.0 would miss. Only the [formatFile] tells them apart.
+const archiveFormat = 10
+
+func (s *Store) format() int {
+	if s.Archived() {
+		return archiveFormat
+	}
+	return format
+}
+
 // formatFile is written before anything else in a directory, and is read before any file is changed. Its first line is like
 // "format 9". There is a second, so that no changed byte makes a greater number of it.
 const formatFile = "format"
 
-var formatText = fmt.Sprintf("format %d\nThis is the store of an abad node.\n", format)
+var formatTexts = map[int]string{
+	format:        "format 9\nThis is the store of an abad node.\n",
+	archiveFormat: "format 10\n" + archiveLine,
+}
 
-func writeFormat(dir string) error {
-	path := filepath.Join(dir, formatFile)
+// archiveLine repeats the number, because a changed digit can make a greater one of 10.
+const archiveLine = "This is the store of an abad node, in format 10.\n"
+
+func writeFormat(dir string, version int) error {
+	path, formatText := filepath.Join(dir, formatFile), formatTexts[version]
 	if text, _ := os.ReadFile(path); string(text) == formatText {
 		return nil
 	}
@@ -33,17 +50,17 @@ func writeFormat(dir string) error {
 }
 
 func newer(what string, found uint64) error {
-	return fmt.Errorf("%w: %w", ErrVersion, &release.NewerError{What: what, Format: found, Known: format})
+	return fmt.Errorf("%w: %w", ErrVersion, &release.NewerError{What: what, Format: found, Known: archiveFormat})
 }
 
 // checkFormat refuses a store of a newer release.
 func checkFormat(dir string) error {
 	text, err := os.ReadFile(filepath.Join(dir, formatFile))
-	if errors.Is(err, fs.ErrNotExist) {
+	if errors.Is(err, fs.ErrNotExist) || errors.Is(err, syscall.EIO) { // the start writes it again
 		return nil
 	}
-	line, _, _ := strings.Cut(string(text), "\n")
-	if found, broken := strconv.ParseUint(strings.TrimSpace(strings.TrimPrefix(line, "format ")), 10, 64); broken == nil && found > format {
+	line, rest, _ := strings.Cut(string(text), "\n")
+	if found, broken := strconv.ParseUint(strings.TrimSpace(strings.TrimPrefix(line, "format ")), 10, 64); broken == nil && found > archiveFormat && rest != archiveLine {
 		err = newer(dir, found)
 	}
 	return err
@@ -64,7 +81,7 @@ func (o Options) decodeFormat(what string, data []byte) (r formatRecord, err err
 		return r, fmt.Errorf("%w: %w", ErrVersion, err)
 	}
 	switch found, _ := fields[0].(uint64); {
-	case found > format:
+	case found > archiveFormat:
 		return r, newer(what, found)
 	case found != format && found != badgerFormat && found != oldFormat:
 		return r, fmt.Errorf("%w: no release has written format %d, and this program knows %d", ErrVersion, found, format)
@@ -88,7 +105,7 @@ func (s *Store) bind(making bool) error {
 	switch {
 	case errors.Is(err, ErrNotFound) && making:
 	case errors.Is(err, ErrNotFound):
-		return damaged(s.records.file.name, "it has no format record, which is written first")
+		return damaged(s.records.files[0].name, "it has no format record, which is written first")
 	case err != nil:
 		return err
 	default:
@@ -100,7 +117,7 @@ func (s *Store) bind(making bool) error {
 	if len(r.Identity) > 0 {
 		mine = r.Identity
 	}
-	if r.Format == s.options.format && len(mine) == len(r.Identity) {
+	if s.readOnly || r.Format == s.options.format && len(mine) == len(r.Identity) {
 		return nil
 	}
 	w := write{}

@@ -50,9 +50,18 @@ func damaged(file, format string, args ...any) error {
 
 // disk is the directory of a store.
 type disk struct {
-	dir  string
-	id   uint64 // random; it ties the files to this store
-	sync bool
+	dir      string
+	id       uint64 // random; it ties the files to this store
+	sync     bool
+	readOnly bool
+	found    func(damage error) // nil: nobody is told
+}
+
+// report names damage that the caller can do without.
+func (d disk) report(damage error) {
+	if d.found != nil {
+		d.found(damage)
+	}
 }
 
 // file is a file of frames.
@@ -66,7 +75,12 @@ type file struct {
 // open opens a file. A missing one is damage, unless the flags create it.
 func (d disk) open(name string, flag int) (f file, err error) {
 	f = file{disk: d, name: name, seed: crc32.Checksum(append(binary.BigEndian.AppendUint64(nil, d.id), name...), castagnoli)}
-	path := filepath.Join(d.dir, name)
+	if d.readOnly && flag != os.O_RDWR && flag != os.O_RDONLY {
+		return f, ErrReadOnly
+	} else if d.readOnly {
+		flag = os.O_RDONLY
+	}
+	path := f.path()
 	f.File, err = os.OpenFile(path, flag, 0o600)
 	if errors.Is(err, fs.ErrNotExist) && flag&os.O_CREATE != 0 {
 		if err = os.Mkdir(filepath.Dir(path), 0o700); err == nil || errors.Is(err, fs.ErrExist) {
@@ -78,7 +92,12 @@ func (d disk) open(name string, flag int) (f file, err error) {
 	return f, err
 }
 
+func (f file) path() string { return filepath.Join(f.dir, f.name) }
+
 func (d disk) remove(name string) error {
+	if d.readOnly {
+		return ErrReadOnly
+	}
 	if err := os.Remove(filepath.Join(d.dir, name)); !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
@@ -114,7 +133,7 @@ func (f file) readAt(data []byte, at int64) error {
 	case errors.Is(err, io.EOF):
 		return damaged(f.name, "it is cut short")
 	case errors.Is(err, syscall.EIO):
-		return damaged(f.name, "offset %d: %v", at, syscall.EIO)
+		return unreadable(f.name, at)
 	default:
 		return err
 	}
@@ -173,7 +192,7 @@ func (f file) readFrame(at int64, kind byte, number uint64) (h frame, data []byt
 // scan visits the frames with valid heads between two offsets, and reports whether there was nothing else. It does not check
 // the data, which is valid during the call.
 func (f file) scan(at, end int64, visit func(at int64, h frame, data []byte) error) (whole bool, err error) {
-	in := bufio.NewReaderSize(io.NewSectionReader(f, at, end-at), 256<<10)
+	in := bufio.NewReaderSize(io.NewSectionReader(lenient(f), at, end-at), 256<<10)
 	var data []byte
 	for whole = true; at < end && err == nil; {
 		var head []byte
@@ -196,10 +215,26 @@ func (f file) scan(at, end int64, visit func(at int64, h frame, data []byte) err
 		}
 		at += int64(len(data))
 	}
-	if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) || errors.Is(err, syscall.EIO) {
+	if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
 		return false, nil
 	}
 	return whole, err
+}
+
+// scanSound is scan for the frames whose data is right too. A file that is missing has none.
+func (f file) scanSound(at, end int64, visit func(at int64, h frame, data []byte) error) (whole bool, err error) {
+	if f.File == nil {
+		return at >= end, nil
+	}
+	sound := true
+	whole, err = f.scan(at, end, func(at int64, h frame, data []byte) error {
+		if !h.holds(data) {
+			sound = false
+			return nil
+		}
+		return visit(at, h, data)
+	})
+	return whole && sound, err
 }
 
 // Segments and batch files begin with a page that has a label: a frame with the store's id, the length that is durable, and the
@@ -239,7 +274,7 @@ func (d disk) checkLabel(name string) (garbled bool, err error) {
 	defer f.Close()
 	page := make([]byte, 256)
 	if err := f.readAt(page, 0); err != nil {
-		return false, err
+		return err == unreadable(name, 0), err
 	}
 	l, valid := parseLabel(page)
 	if !valid {

@@ -64,7 +64,7 @@ func (x *hashes) load(flushes uint64) error {
 		}
 	}
 	for _, f := range files { // what a crash has left
-		if !slices.ContainsFunc(x.runs, func(r *run) bool { return r.name() == f.Name() }) {
+		if !x.readOnly && !slices.ContainsFunc(x.runs, func(r *run) bool { return r.name() == f.Name() }) {
 			_ = os.RemoveAll(filepath.Join(x.dir, x.name, f.Name()))
 		}
 	}
@@ -226,6 +226,9 @@ func (x *hashes) rebuild(broken *run) (err error) {
 	if !slices.Contains(old, broken) {
 		return nil
 	}
+	if x.readOnly {
+		return x.rebuildInMemory()
+	}
 	scratch := x.scratch(x.name + "/scratch")
 	defer scratch.discard()
 	if err := os.MkdirAll(filepath.Join(x.dir, x.name), 0o700); err != nil {
@@ -241,6 +244,17 @@ func (x *hashes) rebuild(broken *run) (err error) {
 		return fmt.Errorf("rebuild %s: %w", x.name, err)
 	}
 	return x.replace(old, scratch.runs)
+}
+
+func (x *hashes) rebuildInMemory() error {
+	if err := x.source(x.add); err != nil {
+		return fmt.Errorf("rebuild %s: %w", x.name, err)
+	}
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	x.close()
+	x.runs = nil
+	return nil
 }
 
 // scratch returns an empty index for a while.

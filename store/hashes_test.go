@@ -2,7 +2,6 @@ package store
 
 import (
 	"math"
-	"path/filepath"
 	"slices"
 	"testing"
 
@@ -31,15 +30,14 @@ func TestHashes(t *testing.T) {
 	}
 }
 
-// The file of the records does not keep growing, and badger has few tables.
+// The file of the records does not keep growing.
 func TestRecordsStaySmall(t *testing.T) {
 	dir := t.TempDir()
-	for range 2 * spareTables {
+	for range 16 {
 		s := open(t, dir, Options{unsynced: true})
 		must(t, s.SetMeta("name", make([]byte, maxRedo)), s.Close())
-		tables, _ := filepath.Glob(filepath.Join(dir, "*.sst"))
-		if u, err := s.Usage(); err != nil || u.Recent > redoSize+spareGarbage+3*maxRedo || len(tables) > spareTables+2 {
-			t.Fatalf("%d bytes and %d tables, %v", u.Recent, len(tables), err)
+		if u, err := s.Usage(); err != nil || u.Recent > redoSize+2*(spareGarbage+3*maxRedo) {
+			t.Fatalf("%d bytes, %v", u.Recent, err)
 		}
 	}
 }

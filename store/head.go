@@ -1,17 +1,17 @@
 package store
 
 import (
-	"bytes"
+	"cmp"
 	"encoding/binary"
 	"errors"
 	"hash/crc32"
-	"io/fs"
+	"io"
 	"os"
-	"path/filepath"
+	"slices"
 )
 
-// headFile says how much the other files have: writing it commits a fold. It is written in place, so that needs no free
-// space. It has two pages with the same contents, so one changed byte loses nothing.
+// headFile says how much the other files have: writing it commits a fold. It is written in place. It has
+// two pages with the same contents, so the loss of one loses nothing.
 const headFile = "HEAD"
 
 // head is the contents of [headFile].
@@ -27,31 +27,39 @@ type head struct {
 	Indexed           indexed
 	Freed             freed
 
-	// These are set while the store is closed.
-	Folded bool   // the redo log has nothing that the files lack
-	Badger uint64 // the checksum of badger's files
+	Folded bool   // the redo log has nothing that the files lack; from an orderly stop until the next write
+	_      uint64 // release 0.4.0 has the checksum of badger's files here
 }
 
-// openHead opens the file, and returns its contents.
-func openHead(dir string, sync bool) (f *os.File, h head, err error) {
-	data, err := os.ReadFile(filepath.Join(dir, headFile))
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil, h, damaged(headFile, "it is missing")
-	}
+// openHead opens the file, and returns its contents. flaw is damage that it could do without.
+func (d disk) openHead() (f *os.File, h head, flaw, err error) {
+	in, err := d.open(headFile, os.O_RDONLY)
 	if err != nil {
-		return nil, h, err
+		return nil, h, nil, err
 	}
-	for ; len(data) >= pageSize; data = data[pageSize:] {
+	defer in.Close()
+	data, size := make([]byte, 2*pageSize), binary.Size(h)
+	_, bad, err := readPages(in.File, data, 0)
+	if err != nil && !errors.Is(err, io.EOF) {
+		return nil, h, nil, err
+	}
+	for page := range slices.Chunk(data, pageSize) {
 		var one head
-		if _, err := binary.Decode(data, binary.BigEndian, &one); err == nil && bytes.HasPrefix(data, one.encode()) && one.Version > h.Version {
+		_, _ = binary.Decode(page, binary.BigEndian, &one) // it has a fixed size
+		if binary.BigEndian.Uint32(page[size:]) != crc32.Checksum(page[:size], castagnoli) {
+			flaw = damaged(headFile, "it fails its checksum")
+		} else if one.Version > h.Version {
 			h = one
 		}
 	}
-	if h.Version == 0 {
-		return nil, h, damaged(headFile, "it fails its checksum")
+	if len(bad) > 0 {
+		flaw = unreadable(headFile, bad[0])
 	}
-	f, err = openPages(filepath.Join(dir, headFile), sync)
-	return f, h, err
+	if h.Version == 0 {
+		return nil, h, nil, cmp.Or(flaw, damaged(headFile, "it has no version"))
+	}
+	f, err = d.openPages(headFile)
+	return f, h, flaw, err
 }
 
 func (h head) encode() []byte {
@@ -79,11 +87,23 @@ func (s *Store) setHead(next head) error {
 	return nil
 }
 
-// writePages writes to a file from [openPages]. On macOS that only reaches the drive's cache, which a power cut empties in any order.
-func (s *Store) writePages(f *os.File, data []byte, at int64) error {
-	_, err := f.WriteAt(data, at)
-	if err == nil && s.options.fullSync != nil {
-		err = s.options.fullSync(f)
+// unfold records that the redo log counts, before it gets a write. A start leaves that to the first one, so it needs no room.
+func (s *Store) unfold() error {
+	next := *s.folded()
+	if !next.Folded {
+		return nil
 	}
-	return err
+	next.Folded = false
+	return s.setHead(next)
+}
+
+// writePages writes to a file from [disk.openPages]. On macOS that only reaches the drive's cache, which a power cut empties in any order.
+func (s *Store) writePages(f *os.File, data []byte, at int64) error {
+	return s.spare.with(func() error {
+		_, err := f.WriteAt(data, at)
+		if err == nil && s.options.fullSync != nil {
+			err = s.options.fullSync(f)
+		}
+		return err
+	})
 }

@@ -63,6 +63,16 @@ func punch(f *os.File, at, size int64) error {
 	return err
 }
 
+// preallocate gives an empty file disk space (fallocate(2)). The error can be [errors.ErrUnsupported].
+func preallocate(f *os.File, size int64) error {
+	for size > 0 {
+		if err := unix.Fallocate(int(f.Fd()), 0, 0, size); err != unix.EINTR {
+			return err
+		}
+	}
+	return nil
+}
+
 // dropFromCache asks the system to forget the pages of a file that are neither changed nor mapped (posix_fadvise(2)).
 func dropFromCache(path string) {
 	if f, err := os.Open(path); err == nil {

@@ -24,4 +24,6 @@ func allocated(info fs.FileInfo) int64 { return info.Size() }
 
 func punch(*os.File, int64, int64) error { return nil } // the space is free when the file is deleted
 
+func preallocate(*os.File, int64) error { return errors.ErrUnsupported }
+
 func dropFromCache(string) {}

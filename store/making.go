@@ -23,6 +23,7 @@ const unfinishedFile = "UNFINISHED"
 // ownNames are the names of the store's files and directories, except for badger's and the numbered ones.
 var ownNames = []string{
 	headFile, redoFile, redoFile + ".new", filesDir, blocksDir, namesDir, valuesDir, notesDir, beaconsDir, hashesDir, restoringDir,
+	archiveDir, archiveDir + copySuffix, spareDir,
 	oldDir, oldDir + movingSuffix, oldDir + stagedSuffix, oldMarkFile, "CLOSED",
 }
 
@@ -128,9 +129,10 @@ func (s *Store) create(h head) error {
 	rand.Read(id[:]) // never fails
 	h.ID, h.Version, h.Indexed.Height = binary.BigEndian.Uint64(id[:]), 1, h.Height
 	for _, step := range []func() error{
-		func() error { return writeFormat(s.dir) },
+		func() error { return writeFormat(s.dir, format) },
 		func() error { return createRedo(s.dir) },
 		func() error { return os.WriteFile(filepath.Join(s.dir, recordsName(0)), nil, 0o600) },
+		func() error { return os.WriteFile(filepath.Join(s.dir, recordsName(0)+copySuffix), nil, 0o600) },
 		func() error { return system.WriteAtomically(filepath.Join(s.dir, headFile), s.dir, h.pages(), 0o600) },
 		func() error { return system.SyncDir(s.dir) },
 	} {

@@ -186,7 +186,7 @@ func TestRefusedAccessIsNotDamage(t *testing.T) {
 			_, err = m.compare(s, false)
 			s.Close()
 		}
-		if errors.Is(err, ErrDamaged) || (err == nil) != isBadgers(name) || err != nil && !errors.Is(err, syscall.ELOOP) {
+		if errors.Is(err, ErrDamaged) || !errors.Is(err, syscall.ELOOP) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}

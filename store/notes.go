@@ -54,10 +54,7 @@ func (s *Store) noteAt(number uint64) (e entry, err error) {
 		_ = s.Corrupt(c, err)
 		return e, nil
 	}
-	if entries, _ := decodeEntries(got.data); len(entries) == 1 {
-		e = entries[0]
-	}
-	return e, unlessNotFound(err)
+	return onlyEntry(got.data), unlessNotFound(err)
 }
 
 // eachNote visits the notes in the segments after a number, the oldest first.

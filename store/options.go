@@ -22,6 +22,9 @@ type Options struct {
 	// MinFree is the number of bytes that must stay free in the file system. If there
 	// is less, large writes make the store fail; small ones can use it. Default: 256 MiB.
 	MinFree uint64
+	// ReadOnly opens an existing store without a change to its directory, which need not be writable. Writes return
+	// [ErrReadOnly]. A store of an earlier format is converted in a temporary directory. Default: false.
+	ReadOnly bool
 	// Salvage has no effect: [Open] always keeps what it can read.
 	//
 	// Deprecated: leave it out.

@@ -1,7 +1,10 @@
 package store
 
 import (
+	"errors"
 	"os"
+	"path/filepath"
+	"syscall"
 	"unsafe"
 )
 
@@ -14,14 +17,18 @@ func wholePage(at int64) int64 { return (at + pageSize - 1) &^ (pageSize - 1) }
 // openPages opens a file of whole pages for writing in place. With sync, each write
 // waits for the disk. If possible, such writes bypass the system's cache, because it
 // would be flushed at once anyway.
-func openPages(path string, sync bool) (*os.File, error) {
-	if !sync {
+func (d disk) openPages(name string) (*os.File, error) {
+	path := filepath.Join(d.dir, name)
+	if d.readOnly {
+		return os.Open(path)
+	}
+	if !d.sync {
 		return os.OpenFile(path, os.O_RDWR, 0)
 	}
 	f, err := os.OpenFile(path, os.O_RDWR|dsync|direct, 0)
 	if err == nil {
 		// Reads have the same restrictions as writes, and do no harm.
-		if _, err = f.ReadAt(wholePages(pageSize), 0); err == nil {
+		if _, err = f.ReadAt(wholePages(pageSize), 0); err == nil || errors.Is(err, syscall.EIO) {
 			return f, nil
 		}
 		f.Close()

@@ -5,10 +5,10 @@ import (
 	"crypto/rand"
 	"encoding/binary"
 	"errors"
-	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"github.com/zeebo/blake3"
 
@@ -16,7 +16,7 @@ import (
 )
 
 // The redo log makes small writes cheap. It is one file with a fixed size that is written in place, with one system call and
-// one request to the disk. So it also works on a full disk.
+// one request to the disk. So it also works on a full disk, if need be with the help of the [spare].
 //
 // Its records are also in memory ([recent]), until a fold moves them to the other files. The log has two halves: while the
 // contents of one are folded, which takes tens of milliseconds, new writes go to the other.
@@ -57,6 +57,7 @@ type redo struct {
 	at      int64  // offset of the next record
 	half    int    // index of the current half
 	scratch []byte // whole pages for the record that is being written
+	flaw    error  // damage in a part that was not needed
 }
 
 // createRedo creates an empty log. It replaces an existing one.
@@ -77,7 +78,7 @@ func createRedo(dir string) (err error) {
 		clear(buffer[:pageSize])
 	}
 	if err = errors.Join(err, f.Sync(), f.Close()); err != nil {
-		return err
+		return errors.Join(err, os.Remove(path+".new"))
 	}
 	if err := os.Rename(path+".new", path); err != nil {
 		return err
@@ -102,6 +103,7 @@ type redoRecord struct {
 type redoPage struct {
 	number uint64
 	body   int64
+	bad    bool // it cannot be read
 }
 
 // redoReader finds the records in a log. It loads only those that may be needed.
@@ -132,6 +134,9 @@ func readRedo(dir, magic string, last uint64) (*redo, []redoRecord, error) {
 	if len(records) > 0 {
 		last = records[len(records)-1].number
 	}
+	if err := r.checkEnd(last, len(records) > 0); err != nil {
+		return nil, nil, err
+	}
 	// A record is written only when the previous one is on disk.
 	for at := int64(pageSize); at < redoSize; at += pageSize {
 		later := r.pages[at/pageSize]
@@ -161,8 +166,12 @@ func scanRedo(f *os.File, magic string) (*redoReader, error) {
 	r := &redoReader{file: f}
 	buffer := make([]byte, redoBuffer)
 	for at := 0; at < redoSize; at += redoBuffer {
-		if _, err := io.ReadFull(f, buffer); err != nil {
+		_, bad, err := readPages(f, buffer, int64(at))
+		if err != nil {
 			return nil, err
+		}
+		if at == 0 && slices.Contains(bad, 0) {
+			return nil, unreadable(redoFile, 0)
 		}
 		if at == 0 {
 			if r.log, err = headed(buffer, magic); err != nil {
@@ -171,10 +180,34 @@ func scanRedo(f *os.File, magic string) (*redoReader, error) {
 		}
 		for i := 0; i < redoBuffer; i += pageSize {
 			head := buffer[i+macLen:]
-			r.pages[(at+i)/pageSize] = redoPage{binary.BigEndian.Uint64(head), int64(binary.BigEndian.Uint32(head[8:]))}
+			r.pages[(at+i)/pageSize] = redoPage{number: binary.BigEndian.Uint64(head), body: int64(binary.BigEndian.Uint32(head[8:]))}
+		}
+		for _, page := range bad {
+			r.pages[page/pageSize].bad, r.log.flaw = true, unreadable(redoFile, page)
 		}
 	}
 	return r, nil
+}
+
+// checkEnd returns damage if the write after the last one may be in a page that cannot be read. It may have been acknowledged.
+// begun says whether the position of the log is known.
+func (r *redoReader) checkEnd(last uint64, begun bool) error {
+	places := []int64{r.log.at}
+	if !begun || r.log.at+pages(redoHead+maxRedo) > halves[r.log.half].end {
+		places = append(places, halves[1-r.log.half].begin)
+	}
+	for _, begin := range places {
+		end := begin + pageSize
+		if begin < redoSize && r.pages[begin/pageSize].number == last+1 {
+			end = begin + redoHead + r.pages[begin/pageSize].body
+		}
+		for at := begin; at < min(end, redoSize); at += pageSize {
+			if r.pages[at/pageSize].bad {
+				return unreadable(redoFile, at)
+			}
+		}
+	}
+	return nil
 }
 
 // load reads the record at an offset. If there is no complete record, the size is 0.
@@ -184,7 +217,7 @@ func (r *redoReader) load(at int64) (entries []entry, size int64, err error) {
 		return nil, 0, nil
 	}
 	data := make([]byte, length)
-	if _, err := r.file.ReadAt(data, at); err != nil {
+	if _, _, err := readPages(r.file, data, at); err != nil {
 		return nil, 0, err
 	}
 	_, entries, size = r.log.read(data)

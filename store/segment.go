@@ -29,6 +29,8 @@ type series struct {
 	mu      sync.Mutex      // held while a table changes
 	scanned map[uint64]bool // segments whose tables were rebuilt since the last scrub
 	first   uint64          // the segments before this one are deleted
+
+	unwritten sync.Map // by segment, the slots of a rebuilt table that the disk has not taken
 }
 
 const (
@@ -69,7 +71,7 @@ func (f file) decodeSlot(slot int64, data []byte) (to int64) {
 // readTable reads a segment up to its first frame. What a file that is cut short lacks is empty.
 func (r *series) readTable(f file) ([]byte, error) {
 	data := make([]byte, r.firstFrame())
-	if _, err := f.ReadAt(data, 0); err != nil && !errors.Is(err, io.EOF) {
+	if _, err := lenient(f).ReadAt(data, 0); err != nil && !errors.Is(err, io.EOF) {
 		return nil, err
 	}
 	return data, nil
@@ -90,12 +92,19 @@ func (r *series) peek(kind byte, number uint64) (got found, err error) {
 	}
 	defer f.Close()
 	slot, data := r.slotOf(kind, number), make([]byte, slotSize)
-	if err := f.readAt(data, slot); err != nil {
+	broken := f.readAt(data, slot)
+	if err := unlessDamaged(broken); err != nil {
 		return got, err
 	}
-	switch at := f.decodeSlot(slot, data); at {
+	at := f.decodeSlot(slot, data)
+	if at == 0 {
+		kept, _ := r.unwritten.Load(segmentOf(number))
+		slots, _ := kept.(map[int64]int64)
+		at = slots[slot]
+	}
+	switch at {
 	case 0:
-		return got, damaged(f.name, "it has lost a record")
+		return got, cmp.Or(broken, damaged(f.name, "it has lost a record"))
 	case noFrame:
 		return got, ErrNotFound
 	default:
@@ -147,7 +156,30 @@ func (r *series) rebuildTable(segment uint64) {
 		now := f.decodeSlot(slot, table[slot:])
 		return now == at || now == noFrame
 	})
-	_ = f.writeSlots(table, last)
+	if r.unwritten.Delete(segment); len(last) > 0 && (r.readOnly || f.writeSlots(table, last) != nil) {
+		r.unwritten.Store(segment, last)
+	}
+}
+
+// each visits the sound frames of a segment that slots point to. Their data is valid during the call.
+func (r *series) each(segment uint64, visit func(number uint64, data []byte) error) error {
+	f, err := r.open(r.fileName(segment), os.O_RDONLY)
+	if err != nil {
+		return unlessDamaged(err)
+	}
+	defer f.Close()
+	table, err := r.readTable(f)
+	size, broken := f.size()
+	if err := cmp.Or(err, broken); err != nil {
+		return err
+	}
+	_, err = f.scanSound(r.firstFrame(), size, func(at int64, h frame, data []byte) error {
+		if slot := r.slotOf(h.kind, h.number); f.decodeSlot(slot, table[slot:]) != at {
+			return nil
+		}
+		return visit(h.number, data)
+	})
+	return err
 }
 
 // writeSlots points slots to frames. table has the beginning of the file.
@@ -157,8 +189,7 @@ func (f file) writeSlots(table []byte, slots map[int64]int64) error {
 		binary.BigEndian.PutUint64(table[slot:], f.encodeSlot(slot, to))
 		first, end = min(first, slot), max(end, slot+slotSize)
 	}
-	_, err := f.WriteAt(table[first:max(first, end)], first)
-	return err
+	return f.writeAt(table[first:max(first, end)], first)
 }
 
 // item is a frame to append. Without data, it marks a record as not existing.
@@ -237,7 +268,7 @@ func (r *series) appendTo(segment uint64, items []item, onlyMissing bool) error 
 			slots[slot] = to
 		}
 	}
-	if _, err = f.WriteAt(frames, at); err == nil && careful { // no frame loses its slot before the new one is durable
+	if err = f.writeAt(frames, at); err == nil && careful { // no frame loses its slot before the new one is durable
 		err = f.flush()
 	}
 	if err == nil {
@@ -255,7 +286,7 @@ func (r *series) appendTo(segment uint64, items []item, onlyMissing bool) error 
 	return f.label(size)
 }
 
-// free gives back the space of the numbers after one and up to another. It needs no free space. written is the last number in the series.
+// free gives back the space of the numbers after one and up to another. written is the last number in the series.
 func (r *series) free(after, last, written uint64) error {
 	for segment := segmentOf(after + 1); after < last && segment <= segmentOf(last); segment++ {
 		if err := r.freeIn(segment, last, written); err != nil {
@@ -271,6 +302,7 @@ func (r *series) freeIn(segment, last, written uint64) error {
 	defer r.mu.Unlock()
 	if segment < segmentOf(last+1) {
 		delete(r.scanned, segment)
+		r.unwritten.Delete(segment)
 		r.first = max(r.first, segment+1)
 		return r.remove(r.fileName(segment))
 	}

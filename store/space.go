@@ -28,6 +28,18 @@ func (s *Store) checkRoomFor(bytes int) error {
 	return checkFreeSpace(s.dir, max(s.options.MinFree, s.options.reserve()+uint64(bytes)))
 }
 
+// tidyRoom is what must be free for work that can wait, besides what that writes.
+const tidyRoom = 32 << 20
+
+// hasRoomFor reports whether there is room for such work.
+func (s *Store) hasRoomFor(bytes uint64) bool {
+	return checkFreeSpace(s.dir, tidyRoom+bytes) == nil && !s.spare.short.Load()
+}
+
+// NoteShortage says that the disk has refused a write beside the store for lack of room. The cause may be a quota, so [Store.Room]
+// then tests the disk before it reports enough.
+func (s *Store) NoteShortage() { s.spare.refused() }
+
 // MinFree returns [Options].MinFree, or its default.
 func (s *Store) MinFree() uint64 { return s.options.MinFree }
 
@@ -37,13 +49,26 @@ type Room int
 // The levels, the worst first.
 const (
 	RoomNone   Room = iota // next to nothing: the store can be opened, read and pruned, and other writes may fail
-	RoomLow                // less than [Options].MinFree or 512 inodes: it is for small writes only, such as deletions
+	RoomLow                // less than [Options].MinFree or 512 inodes, or near a quota: it is for small writes only, such as deletions
 	RoomEnough             // little more than that
 	RoomAmple              // a quarter more, or above
 )
 
 // Room measures the free bytes and inodes, and returns the worse level. It works on a store that has failed, too.
+// It also keeps up the space that the store holds back for a full disk.
 func (s *Store) Room() (Room, error) {
+	if !s.options.ReadOnly {
+		ample := func() bool { room, _ := s.measureRoom(); return room == RoomAmple }
+		_ = s.calls.do(func() error { s.spare.renew(ample); return nil }) // a closed store has no right to its directory
+	}
+	room, err := s.measureRoom()
+	if s.spare.short.Load() {
+		room = min(room, RoomLow)
+	}
+	return room, err
+}
+
+func (s *Store) measureRoom() (Room, error) {
 	bytes, err := system.FreeSpace(s.dir)
 	if err != nil {
 		return RoomNone, fmt.Errorf("query free space: %w", err)

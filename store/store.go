@@ -31,7 +31,9 @@ type Store struct {
 	headFile *os.File
 	head     atomic.Pointer[head]
 	records  records
-	rewrite  atomic.Bool // the file of the records is damaged
+	rewrite  atomic.Bool // a file of the records is damaged
+	archive  archive
+	spare    spare
 
 	blocks, names, values, notes, beacons *series
 	directories                           sync.Mutex // held while those in values change
@@ -63,6 +65,7 @@ const (
 	beaconsDir   = "beacons"
 	notesDir     = "notes"
 	hashesDir    = "digests"
+	archiveDir   = "archive"
 	restoringDir = "restoring"
 )
 
@@ -72,6 +75,9 @@ const (
 func Open(dir string, o Options) (*Store, error) {
 	if err := system.CheckNode(); err != nil {
 		return nil, err
+	}
+	if o.ReadOnly {
+		return openReadOnly(dir, o)
 	}
 	begun, err := halfway(dir)
 	if err != nil {
@@ -98,7 +104,10 @@ func Open(dir string, o Options) (*Store, error) {
 
 // openStore also reports whether the store is new and needs [finishMaking].
 func openStore(dir string, o Options) (s *Store, making bool, err error) {
-	s = &Store{disk: disk{dir: dir, sync: !o.unsynced}, options: o.withDefaults(), upkeep: make(chan struct{}, 1), merges: make(chan struct{}, 1)}
+	s = &Store{disk: disk{dir: dir, sync: !o.unsynced, readOnly: o.ReadOnly}, options: o.withDefaults(), upkeep: make(chan struct{}, 1), merges: make(chan struct{}, 1)}
+	s.found = s.name
+	s.spare.dir, s.spare.probe = filepath.Join(dir, spareDir), int64(min(s.options.reserve(), maxProbe))
+	s.spare.piece = s.spare.probe / (4 * sparePieces)
 	s.failure.broken = make(chan struct{})
 	s.corruptions.known, s.corruptions.found, s.corruptions.named.Period = map[Corruption]Corruption{}, make(chan struct{}, 1), time.Hour
 	s.queue.ended.L = &s.queue.mu
@@ -149,18 +158,25 @@ func (s *Store) createAndOpen(h head) error {
 // openFiles reads the head, the records and the redo log. None of them grows with the log.
 func (s *Store) openFiles() (err error) {
 	var h head
-	if s.headFile, h, err = openHead(s.dir, s.sync); err != nil {
+	var flaw error
+	if s.headFile, h, flaw, err = s.openHead(); err != nil {
 		return err
 	}
 	s.wire(h)
-	if s.salvaged, err = s.records.load(h.Records, h.Badger); err != nil {
+	if s.name(flaw); flaw != nil && !s.readOnly {
+		_ = s.writePages(s.headFile, h.pages(), 0) // or the next fold does
+	}
+	if flaw, err = s.records.load(h.Records); err != nil {
 		return err
 	}
+	s.name(flaw)
+	s.salvaged = flaw != nil
 	s.rewrite.Store(s.salvaged)
 	if err := s.scan(namedKey("\x00"), func(key, data []byte) error { s.noteMark(entry{key: key, value: data}); return nil }); err != nil {
 		return err
 	}
 	for _, step := range []func() error{
+		s.loadArchive,
 		func() error { return s.hashes.load(h.Indexed.Flushes) },
 		func() error { return s.reindex(h.Indexed, s.hashes.add) },
 		s.loadRedo,
@@ -171,9 +187,10 @@ func (s *Store) openFiles() (err error) {
 			return err
 		}
 	}
-	_ = writeFormat(s.dir) // if it is damaged, a later start tries again
-	h.Folded, h.Badger = false, 0
-	return s.setHead(h)
+	if !s.readOnly {
+		_ = writeFormat(s.dir, s.format()) // if it is damaged, a later start tries again
+	}
+	return nil
 }
 
 // wire sets up the parts for the files with a head.
@@ -192,14 +209,21 @@ func (s *Store) wire(h head) {
 	s.blocks, s.names = newSeries(blocksDir, blockKey, certificateKey), newSeries(namesDir, namesKey)
 	s.values, s.notes = newSeries(valuesDir, directoryKind), newSeries(notesDir, noteKey)
 	s.beacons = newSeries(beaconsDir, beaconKey)
+	s.archive.copies = [2]*series{newSeries(archiveDir, archiveKind), newSeries(archiveDir+copySuffix, archiveKind)}
 	s.files.disk, s.files.live = s.disk, map[uint64]int{}
-	s.records.disk, s.records.log, s.records.fail = s.disk, s.options.Log, s.failure.setUnreadable
+	s.records.disk = s.disk
 	x := &s.hashes
 	x.disk, x.name, x.stop = s.disk, hashesDir, s.calls.closing
 	x.wanted = func(number uint64) bool { return number > s.headless.Load() }
 	x.source = func(visit func([]byte, uint64)) error {
 		s.options.Log.Warn("store: rebuilding the damaged index of digests", "blocks", s.Height())
-		return s.reindex(indexed{}, visit)
+		if err := s.reindex(indexed{}, visit); err != nil {
+			return err
+		}
+		return s.eachArchived(0, s.archive.written.Load(), func(number uint64, e entry) error {
+			visit(e.key, number|archiveBit)
+			return s.calls.closing()
+		})
 	}
 }
 
@@ -208,22 +232,25 @@ func (s *Store) loadRedo() error {
 	h := s.folded()
 	redo, records, err := readRedo(s.dir, redoMagic, h.Writes)
 	if errors.Is(err, ErrDamaged) && h.Folded {
-		s.name(err)
-		if err = createRedo(s.dir); err == nil {
+		if s.name(err); s.readOnly {
+			return nil
+		}
+		if err = s.spare.with(func() error { return createRedo(s.dir) }); err == nil {
 			redo, records, err = readRedo(s.dir, redoMagic, h.Writes)
 		}
 	}
 	if err == nil {
-		redo.file, err = openPages(filepath.Join(s.dir, redoFile), s.sync)
+		redo.file, err = s.openPages(redoFile)
 	}
 	if err != nil {
 		return err
 	}
 	s.redo = redo
+	s.name(redo.flaw)
 	for _, r := range records {
 		if r.turned {
 			older, writes := s.recent.age(), s.writes.Load()
-			s.folding = func() error { return s.fold(older.sorted(), writes, func() {}) }
+			s.folding = func() error { return s.spare.with(func() error { return s.fold(older.sorted(), writes, func() {}) }) }
 		}
 		entries, _, err := s.expand(r.entries)
 		if err != nil {
@@ -257,12 +284,17 @@ func (s *Store) close() error {
 	if !s.calls.close() {
 		return nil
 	}
+	if s.options.ReadOnly {
+		return s.shut()
+	}
+	s.spare.keep.Store(true) // the next start needs it more
 	err := errors.Join(s.awaitFold(), s.redo.mendHead(), s.files.close())
-	folds := err == nil && s.failure.get() == nil && s.checkNewest() // otherwise the next start has to see the damage
+	needed := !s.folded().Folded || s.rewrite.Load()
+	folds := needed && err == nil && s.failure.get() == nil && s.checkNewest() // otherwise the next start has to see the damage
 	if folds {
 		err = s.foldAll(nil)
 	}
-	if h := *s.folded(); folds && err == nil && s.failure.get() == nil && s.flushHashes(&h, nil) == nil { // or the next start reads more blocks
+	if h := *s.folded(); folds && !h.Folded && err == nil && s.failure.get() == nil && s.flushHashes(&h, nil) == nil { // or the next start reads more blocks
 		s.head.Store(&h)
 	}
 	if err != nil {
@@ -279,12 +311,15 @@ func (s *Store) shut() (err error) {
 	if s.headFile != nil {
 		err = s.checkInPlace()
 	}
-	if s.records.file.File != nil && err == nil { // badger would write into what is there now, which can be another store
-		h := *s.folded()
-		h.Folded = h.Folded || s.redo != nil && h.Writes == s.writes.Load() && s.failure.get() == nil
-		h.Badger = s.records.close()
-		err = s.setHead(h)
+	if s.redo != nil && err == nil && !s.readOnly && s.failure.get() == nil {
+		if h := *s.folded(); !h.Folded && h.Writes == s.writes.Load() {
+			h.Folded = true
+			if err = s.setHead(h); outOfSpace(err) {
+				err = nil // the next start is as after a crash
+			}
+		}
 	}
+	s.records.close()
 	if s.redo != nil {
 		s.redo.file.Close()
 	}

@@ -79,14 +79,10 @@ func crash(t testing.TB, dir string) string {
 	}
 }
 
-// kill closes a store without a last fold, and so that badger's files do not count.
+// kill closes a store without a last fold.
 func kill(s *Store) {
 	s.failure.set(errors.New("killed"))
-	s.records.db.Errorf("killed")
 	s.Close()
-	for _, is := closing.Load(s.dir); is; _, is = closing.Load(s.dir) {
-		runtime.Gosched()
-	}
 }
 
 // filesOf returns the files of a store, including those with batches.
@@ -284,13 +280,13 @@ func TestUnknownFormat(t *testing.T) {
 // Nothing in a store of a newer release changes.
 func TestNewerStore(t *testing.T) {
 	dir := t.TempDir()
-	for name, text := range map[string]string{formatFile: "format 10\n", "MANIFEST": "???"} {
+	for name, text := range map[string]string{formatFile: "format 11\n", "MANIFEST": "???"} {
 		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600); err != nil {
 			t.Fatal(err)
 		}
 	}
 	_, err := Open(dir, Options{Log: quiet})
-	if !errors.Is(err, ErrVersion) || !strings.HasSuffix(err.Error(), " was written by a newer release (format 10, this program supports 9): run that release") {
+	if !errors.Is(err, ErrVersion) || !strings.HasSuffix(err.Error(), " was written by a newer release (format 11, this program supports 10): run that release") {
 		t.Error(err)
 	}
 	if left := filesOf(t, dir); len(left) != 2 {

@@ -21,6 +21,9 @@ const (
 // whether all files are there, and converts the store of an earlier release. It returns nil when ctx ends, or the error if
 // the store fails.
 func (s *Store) Run(ctx context.Context) error {
+	if s.options.ReadOnly {
+		return ErrReadOnly
+	}
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	go s.tend(ctx) // its steps can take long, and Close ends them
@@ -46,10 +49,10 @@ func (s *Store) maintain() {
 			s.failure.set(err)
 			return nil
 		}
-		if room, _ := s.Room(); s.rewrite.Load() && room > RoomLow {
+		if room, _ := s.Room(); room > RoomLow && (s.rewriteDue() || s.archiveDue(0) && s.hasRoomFor(0)) {
 			_ = s.write(&write{fold: true}) // or the store fails
 		}
-		return s.free()
+		return s.spare.with(s.free)
 	})
 	s.warn("cannot reclaim the space of dropped batches", err)
 }

@@ -25,14 +25,8 @@ func (s *Store) Verify(rest func() error) error {
 			clear(r.scanned)
 			r.mu.Unlock()
 		}
-		whole, err := s.records.verify()
-		if err := cmp.Or(s.checkOwn([]byte{metaKey}, err), s.redo.mendHead()); err != nil {
+		if err := s.verifyOwn(step); err != nil {
 			return err
-		}
-		if !whole {
-			s.name(damaged(recordsName(s.folded().Records.Generation), "it is written anew from badger's copy"))
-			s.rewrite.Store(true)
-			pace.Wake(s.upkeep)
 		}
 		if err := s.hashes.verify(step); err != nil {
 			return err
@@ -41,7 +35,32 @@ func (s *Store) Verify(rest func() error) error {
 	})
 }
 
-func (s *Store) allSeries() []*series { return []*series{s.blocks, s.names, s.values, s.notes} }
+// verifyOwn checks the records that only this node has.
+func (s *Store) verifyOwn(step func() error) error {
+	if err := s.checkOwn([]byte{metaKey}, s.records.each(func(_, _ []byte) error { return nil })); err != nil {
+		return err
+	}
+	if err := s.records.check(); errors.Is(err, ErrDamaged) {
+		s.name(err)
+		s.rewrite.Store(true)
+		pace.Wake(s.upkeep)
+	} else if err != nil {
+		return err
+	}
+	for which := range s.archive.copies {
+		if err := s.eachArchived(which, s.archive.count.Load(), func(uint64, entry) error { return step() }); err != nil {
+			return err
+		}
+	}
+	if s.readOnly {
+		return nil
+	}
+	return s.redo.mendHead()
+}
+
+func (s *Store) allSeries() []*series {
+	return []*series{s.blocks, s.names, s.values, s.notes, s.archive.copies[0], s.archive.copies[1]}
+}
 
 // fileRange is the segments or batch files that the store must have.
 type fileRange struct {
@@ -67,11 +86,14 @@ func (r fileRange) has(file uint64) bool {
 
 func (s *Store) fileRanges() []fileRange {
 	skipped, h, old := s.skipped(), s.folded(), s.old.Load()
+	none, archived := func() uint64 { return 0 }, s.archive.count.Load()
 	return []fileRange{
 		{s.blocks.fileName, segmentOf, s.headless.Load, h.Height, skipped, old},
 		{s.values.fileName, segmentOf, s.pruned.Load, h.Height, skipped, old},
 		{s.names.fileName, segmentOf, s.nameless.Load, h.Height, skipped, old},
-		{s.notes.fileName, segmentOf, func() uint64 { return 0 }, h.Notes, nil, nil},
+		{s.notes.fileName, segmentOf, none, h.Notes, nil, nil},
+		{s.archive.copies[0].fileName, segmentOf, none, archived, nil, nil},
+		{s.archive.copies[1].fileName, segmentOf, none, archived, nil, nil},
 	}
 }
 

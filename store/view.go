@@ -63,6 +63,9 @@ func (s *Store) get(key []byte) ([]byte, error) {
 		return e.found()
 	}
 	data, err := s.records.get(key)
+	if err == ErrNotFound && isLasting(key) {
+		data, err = s.archived(key)
+	}
 	return data, s.checkOwn(key, err)
 }
 
@@ -77,7 +80,7 @@ func (s *Store) checkOwn(key []byte, err error) error {
 // view is the records whose keys begin with a prefix, as they were at one moment.
 type view struct {
 	store  *Store
-	file   file
+	files  mirror
 	folded []record
 	recent []entry // in order; they count before the others
 	marks  marks
@@ -91,21 +94,36 @@ type marks struct {
 
 func (s *Store) view(prefix []byte) (v *view, err error) {
 	v = &view{store: s}
-	v.file, v.folded, err = s.records.list(prefix, func() {
+	var archived uint64
+	v.files, v.folded, err = s.records.list(prefix, func() {
 		v.recent = s.recent.from(prefix, func() {
 			v.marks = marks{s.Height(), s.Certified(), s.pruned.Load(), s.nameless.Load(), s.headless.Load(), s.skipped()}
+			archived = s.archive.count.Load()
 		})
 	})
+	if err == nil {
+		if err = v.addArchived(prefix, archived); err != nil {
+			v.close()
+		}
+	}
 	return v, s.checkOwn([]byte{metaKey}, err)
 }
 
-func (v *view) close() { v.file.Close() }
+func (v *view) close() { v.files.close() }
+
+func (v *view) data(r record) ([]byte, error) {
+	if r.at()&archiveBit == 0 || r.size() <= maxInline {
+		return r.data(v.files)
+	}
+	e, err := v.store.archivedAt(uint64(r.at() &^ archiveBit))
+	return e.value, err
+}
 
 // each calls fn for the records in order.
 func (v *view) each(fn func(key, data []byte) error) (err error) {
 	for folded, recent := v.folded, v.recent; len(folded)+len(recent) > 0 && err == nil; {
 		if len(recent) == 0 || len(folded) > 0 && bytes.Compare(folded[0].key, recent[0].key) < 0 {
-			data, broken := folded[0].data(v.file)
+			data, broken := v.data(folded[0])
 			if err = v.store.checkOwn(folded[0].key, broken); err == nil {
 				err = fn(folded[0].key, data)
 			} else if folded[0].key[0] == batchKey {

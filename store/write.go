@@ -89,6 +89,9 @@ func (s *Store) write(ws ...*write) error {
 // written when somebody awaits the last of them or a later write. If one of them is too
 // large, none is added.
 func (s *Store) enqueue(ws ...*write) error {
+	if s.options.ReadOnly {
+		return ErrReadOnly
+	}
 	for _, w := range ws {
 		if err := w.check(); err != nil {
 			return err
@@ -199,6 +202,9 @@ func (s *Store) put(w *write) error {
 		if err := s.checkRoomFor(w.bytes); err != nil {
 			return err
 		}
+	}
+	if err := s.unfold(); err != nil {
+		return err
 	}
 	if err := s.files.put(w.files); err != nil {
 		return fmt.Errorf("%s: %w", filesDir, err)

@@ -68,6 +68,7 @@ func (n *Node) haltFor(err error) bool {
 		_ = n.store.SetMeta(twoLogsMeta, codec.Marshal(err.Error())) // otherwise the next start finds out again
 		err = fmt.Errorf("%w: %v", ErrTwoLogs, err)
 	case OutOfSpace(err):
+		n.store.NoteShortage()
 		err = fmt.Errorf("%w: %w", ErrDiskFull, err)
 	case system.OutOfDescriptors(err):
 		err = fmt.Errorf("%w: %w", ErrNoDescriptors, err)

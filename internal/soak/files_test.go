@@ -216,8 +216,8 @@ func TestADamagedFile(t *testing.T) {
 	m.noFaults()
 }
 
-// All nodes lose all of badger's files at once, and nothing else with them. They have pruned, and changed their key.
-func TestWithoutBadgersFiles(t *testing.T) {
+// All nodes lose their index and one file of their own records at once, and nothing else with them. They have pruned, and changed their key.
+func TestWithoutRedundantFiles(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()
 	m := &members{cluster: newCluster(t, 4)}
@@ -279,12 +279,12 @@ func TestWithoutBadgersFiles(t *testing.T) {
 				m.stop(i)
 			}
 			var paths []string
-			for _, pattern := range []string{"*.sst", "*.vlog", "*.mem", "MANIFEST", "KEYREGISTRY", "DISCARD"} {
+			for _, pattern := range []string{"digests/*", "spare/*", []string{"records-*[0-9]", "records-*.copy"}[i%2]} {
 				found, _ := filepath.Glob(filepath.Join(d.home, home.DataDir, pattern))
 				paths = append(paths, found...)
 			}
 			if len(paths) < 3 {
-				t.Fatalf("badger has only %v", paths)
+				t.Fatalf("there are only %v", paths)
 			}
 			for _, path := range paths {
 				if err := os.Remove(path); err != nil {

@@ -21,7 +21,7 @@ var (
 	// A daemon has a cause for repairs only if a fault has taken or changed its store.
 	repairs = []string{
 		"building the index of topics again", "is damaged", "damaged index", "is corrupt", "are corrupt", "repaired a corrupt record",
-		"rebuilding badger's files", "damage was detected", "repairing the current values of topics",
+		"damage was detected", "repairing the current values of topics",
 		"the store is empty but the node has run before", "recovering: not voting until", "the store was rolled back",
 	}
 	// It never has one for alarms.

@@ -104,7 +104,7 @@ func newVictim(t *testing.T, follower bool) *victim {
 			return nil
 		})
 	}
-	v.stop(0) // so that it has segments, and badger a table
+	v.stop(0) // so that it has segments
 	v.start(0)
 	v.whole("at first")
 	return v
@@ -187,9 +187,7 @@ func filesByKind(t *testing.T, dir string) map[string]map[string]int {
 		data, _ := io.ReadAll(io.LimitReader(f, 8<<20))
 		name, _ := filepath.Rel(dir, path)
 		kind, _, _ := strings.Cut(filepath.ToSlash(name), "/")
-		if ext := filepath.Ext(kind); ext != "" {
-			kind = "*" + ext
-		} else if strings.HasPrefix(kind, "records-") {
+		if strings.HasPrefix(kind, "records-") {
 			kind = "records"
 		}
 		if used := len(bytes.TrimRight(data, "\x00")); used > 0 {
@@ -217,8 +215,7 @@ func changeByte(path string, at int64, by byte) error {
 
 // kindsOfFiles has those with records more often. Their number is no multiple of 3, so that each meets every state of a daemon.
 var kindsOfFiles = []string{
-	"blocks", "*.sst", "values", "REDO", "records", "MANIFEST", "batches", "*.mem", "names", "HEAD", "notes",
-	"*.vlog", "digests", "KEYREGISTRY", "blocks", "format", "values", "DISCARD", "records", "*.sst",
+	"blocks", "values", "REDO", "records", "batches", "names", "HEAD", "notes", "digests", "blocks", "format", "values", "records",
 }
 
 // someByte returns an offset in a file. Most are of bytes that are not zero, because a short segment is mostly an empty table.

@@ -29,7 +29,12 @@ func FreeSpace(dir string) (uint64, error) {
 	return freeSpace(&s), err
 }
 
-func freeSpace(s *unix.Statfs_t) uint64 { return s.Bavail * blockSize(s) }
+func freeSpace(s *unix.Statfs_t) uint64 {
+	if s.Blocks == 0 { // it reports no size, like ramfs and some FUSE file systems
+		return math.MaxUint64
+	}
+	return s.Bavail * blockSize(s)
+}
 
 // FreeInodes returns how many more files the file system of dir can have, or [math.MaxUint64] if it counts none, like btrfs.
 func FreeInodes(dir string) (uint64, error) {

@@ -75,6 +75,7 @@ func (t *treasurer) refill() error {
 		if err != nil {
 			return err
 		}
+		free = min(free, 1<<50) // a file system without a size has no limit, and the accounts must not overflow
 		size = int64((free - min(free, t.reserve)) / uint64(2*t.peers.Quorum.All()))
 	}
 	t.budget.refill(size, time.Now())

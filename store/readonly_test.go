@@ -1,0 +1,73 @@
+package store
+
+import (
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"maps"
+	"os"
+	"path/filepath"
+	"testing"
+
+	"abad/internal/tier"
+)
+
+func treeOf(t *testing.T, dir string) map[string]string {
+	tree := map[string]string{}
+	must(t, filepath.Walk(dir, func(path string, info fs.FileInfo, err error) error {
+		if err == nil {
+			data, _ := os.ReadFile(path)
+			tree[path] = fmt.Sprint(info.ModTime(), sha256.Sum256(data))
+		}
+		return err
+	}))
+	return tree
+}
+
+// Such a store gives all records, even where a start would repair or convert something, and changes nothing.
+func TestReadOnly(t *testing.T) {
+	tier.Slow(t)
+	harmed := func(harm func(dir string)) func() (string, *model) {
+		return func() (string, *model) { dir, m := stocked(t); harm(dir); return dir, m }
+	}
+	without := func(name string) func() (string, *model) {
+		return harmed(func(dir string) { must(t, os.RemoveAll(filepath.Join(dir, name))) })
+	}
+	for what, prepare := range map[string]func() (string, *model){
+		"closed":               harmed(func(string) {}),
+		"without its index":    without(hashesDir),
+		"without its redo log": without(redoFile),
+		"without its format":   without(formatFile),
+		"without its records":  without(recordsName(0)),
+		"with leftovers":       harmed(func(dir string) { must(t, os.WriteFile(filepath.Join(dir, recordsName(7)), nil, 0o600)) }),
+		"with a damaged head":  harmed(func(dir string) { changeByte(t, filepath.Join(dir, headFile), 3, 1) }),
+		"with a damaged table": harmed(func(dir string) {
+			changeByte(t, filepath.Join(dir, blocksDir, "000000000000.seg"), pageSize+200*slotSize+7, 1)
+		}),
+		"of format 8": func() (string, *model) { return badgerStore(t, true) },
+		"after a crash": func() (string, *model) {
+			dir, m := stocked(t)
+			m.grow(t, open(t, dir, Options{unsynced: true}), 10)
+			return crash(t, dir), m
+		},
+	} {
+		dir, m := prepare()
+		before := treeOf(t, dir)
+		s := open(t, dir, Options{ReadOnly: true})
+		m.check(t, s, what)
+		_, err := s.Room()
+		must(t, err, s.Verify(noRest), s.Backup(io.Discard))
+		if err := s.SetMeta("name", nil); !errors.Is(err, ErrReadOnly) {
+			t.Errorf("%s: a write: %v", what, err)
+		}
+		if must(t, s.Close()); !maps.Equal(before, treeOf(t, dir)) {
+			t.Errorf("%s: the directory has changed", what)
+		}
+	}
+	dir := filepath.Join(t.TempDir(), "none")
+	if _, err := Open(dir, Options{ReadOnly: true}); !errors.Is(err, fs.ErrNotExist) || isThere(dir) {
+		t.Errorf("without a store: %v", err)
+	}
+}
