@@ -95,12 +95,8 @@ func (r *Reader) Anchor(ctx context.Context) {
 	if end == 0 || r.conf.Wait(ctx, func() bool { return r.conf.Certified() >= end }) != nil {
 		return
 	}
-	var lacking []uint64
-	for height := end; height > 0; height-- {
-		if keys.IsAnchor(height) {
-			lacking = append(lacking, height)
-		}
-	}
+	lacking := slices.DeleteFunc(slices.Compact(KeptIn(1, end, keys.Ended)), func(height uint64) bool { return !keys.IsAnchor(height) })
+	slices.Reverse(lacking)
 	pause := pace.Backoff{Min: firstAnchorPause, Max: lastAnchorPause}
 	for len(lacking) > 0 && ctx.Err() == nil {
 		var failed []uint64
