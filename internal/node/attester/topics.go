@@ -64,6 +64,10 @@ type numbered struct {
 	name   string
 }
 
+func (a numbered) compare(b numbered) int {
+	return cmp.Or(cmp.Compare(a.number, b.number), cmp.Compare(a.name, b.name)) // a state and its size have one number
+}
+
 func newTopics(s *store.Store) (*topics, error) {
 	t := &topics{store: s, limit: maxTopics, states: maxStates, owners: map[string][]numbered{}}
 	err := s.Metas(topicMeta, func(meta string, data []byte) error {
@@ -71,9 +75,13 @@ func newTopics(s *store.Store) (*topics, error) {
 		if err := codec.Unmarshal(data, &found); err != nil {
 			return fmt.Errorf("stored %q: %w", meta, err)
 		}
-		t.add(strings.TrimPrefix(meta, topicMeta), found.Number)
+		owner, n := t.enter(strings.TrimPrefix(meta, topicMeta), found.Number)
+		t.owners[owner] = append(t.owners[owner], n)
 		return nil
 	})
+	for _, list := range t.owners {
+		slices.SortFunc(list, numbered.compare)
+	}
 	return t, err
 }
 
@@ -94,8 +102,8 @@ func ownerOf(name string) (owner string, state uint64) {
 	return parts[0], 0
 }
 
-// add records a topic that has this number, or a new one if that is 0. It returns the number.
-func (t *topics) add(name string, number uint64) uint64 {
+// enter counts a topic that has this number, or a new one if that is 0.
+func (t *topics) enter(name string, number uint64) (owner string, _ numbered) {
 	owner, state := ownerOf(name)
 	if state > 0 {
 		number = state
@@ -105,13 +113,16 @@ func (t *topics) add(name string, number uint64) uint64 {
 	if state == 0 {
 		t.last = max(t.last, number)
 	}
-	list := t.owners[owner]
-	at, _ := slices.BinarySearchFunc(list, numbered{number, name}, func(a, b numbered) int {
-		return cmp.Or(cmp.Compare(a.number, b.number), cmp.Compare(a.name, b.name)) // a state and its size have one number
-	})
-	t.owners[owner] = slices.Insert(list, at, numbered{number, name})
 	t.count++
-	return number
+	return owner, numbered{number, name}
+}
+
+// add records a new topic, and returns its number.
+func (t *topics) add(name string) uint64 {
+	owner, n := t.enter(name, 0)
+	at, _ := slices.BinarySearchFunc(t.owners[owner], n, numbered.compare)
+	t.owners[owner] = slices.Insert(t.owners[owner], at, n)
+	return n.number
 }
 
 // makeRoom makes room for a topic.
@@ -180,7 +191,7 @@ func (t *topics) change(name string, change func(*topic) error) error {
 		if err := t.makeRoom(name); err != nil {
 			return err
 		}
-		found.Number = t.add(name, 0)
+		found.Number = t.add(name)
 	}
 	return t.store.SetMeta(topicMeta+name, codec.Marshal(found))
 }
