@@ -1,6 +1,7 @@
 package outcomes
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -10,6 +11,7 @@ import (
 	"time"
 
 	"abad/internal/agree"
+	"abad/internal/codec"
 	"abad/internal/decision"
 	"abad/internal/handover"
 	"abad/internal/logstore"
@@ -32,6 +34,10 @@ const (
 	// maxHandOverPause is how often peers are asked at least for what too few of them have endorsed. A peer that comes
 	// back and has it asks by itself.
 	maxHandOverPause = time.Minute
+	// unloggedMeta is where the store has [unlogged].
+	unloggedMeta = "unlogged"
+	// maxUnlogged is how many topics that record has at most. With more, the handover has hardly begun.
+	maxUnlogged = 1 << 14
 )
 
 // upgraded is protocol version 2 in a cluster that has run an earlier one.
@@ -141,9 +147,18 @@ func (u *upgraded) handOver(ctx context.Context) error {
 	if err := u.admitProposal(ctx); err != nil {
 		return err
 	}
-	list, doubts, err := u.unlogged(ctx)
+	rest, err := u.readUnlogged(ctx)
 	if err != nil {
 		return err
+	}
+	var list []outcome.Outcome
+	var doubts []string // the votes of that time that have no outcome
+	for _, t := range rest.Topics {
+		if o, has := u.earlier(t); has {
+			list = append(list, o)
+		} else {
+			doubts = append(doubts, t.Name)
+		}
 	}
 	if len(list) > 0 {
 		u.conf.Log.Info("writing outcomes from before protocol version 2 to the log; a membership change waits for this", "outcomes", len(list))
@@ -168,6 +183,7 @@ func (u *upgraded) handOver(ctx context.Context) error {
 		var answered bool
 		list, answered = u.record(ctx, list, false)
 		doubts = slices.DeleteFunc(doubts, func(name string) bool { return u.logged(outcome.Topic{Kind: outcome.Vote, Name: name}) })
+		u.saveUnlogged(&rest)
 		left := slices.Clone(doubts)
 		for _, o := range list {
 			left = append(left, o.Topic.Name)
@@ -191,31 +207,51 @@ func (u *upgraded) handOver(ctx context.Context) error {
 	}
 }
 
-// unlogged returns the outcomes from before rules 2 that this node has stored and the log lacks, and the names of the
-// other votes of that time that have no outcome.
-func (s *Service) unlogged(ctx context.Context) (stored []outcome.Outcome, open []string, err error) {
+// unlogged has the topics from before rules 2 of which this node has an outcome or a stance, and the log has nothing. They only
+// become fewer, so one search of the store is enough.
+type unlogged struct {
+	First  uint64          `cbor:"0,keyasint"` // see [Service.firstWithOutcomes]
+	Topics []outcome.Topic `cbor:"1,keyasint,omitempty"`
+
+	saved bool
+}
+
+func (s *Service) readUnlogged(ctx context.Context) (rest unlogged, err error) {
+	if rest.saved, err = logstore.ReadMeta(s.store, unloggedMeta, &rest); err != nil {
+		return rest, err
+	}
+	if !rest.saved || rest.First != s.firstWithOutcomes() {
+		rest = unlogged{First: s.firstWithOutcomes()}
+		if rest.Topics, err = s.findUnlogged(ctx); err != nil {
+			return rest, err
+		}
+	}
+	s.saveUnlogged(&rest)
+	return rest, nil
+}
+
+// saveUnlogged drops the topics that the log has by now, and stores the others.
+func (s *Service) saveUnlogged(rest *unlogged) {
+	before := len(rest.Topics)
+	rest.Topics = slices.DeleteFunc(rest.Topics, s.logged)
+	if (!rest.saved || len(rest.Topics) < before) && len(rest.Topics) <= maxUnlogged && logstore.HasRoom(s.store) {
+		rest.saved = s.store.SetMeta(unloggedMeta, codec.Marshal(rest)) == nil // a store that fails stops the node
+	}
+}
+
+// findUnlogged reads all results and stances.
+func (s *Service) findUnlogged(ctx context.Context) (topics []outcome.Topic, err error) {
 	for prefix, kind := range map[string]outcome.Kind{decidedMeta: outcome.Vote, closedMeta: outcome.Vote, stanceMeta: outcome.Vote, backedMeta: outcome.Vote, earlierMeta: outcome.Agreement} {
-		var names []string
 		err := s.store.Metas(prefix, func(meta string, _ []byte) error {
-			names = append(names, strings.TrimPrefix(meta, prefix))
+			if t := (outcome.Topic{Kind: kind, Name: strings.TrimPrefix(meta, prefix)}); !s.logged(t) {
+				topics = append(topics, t)
+			}
 			return ctx.Err()
 		})
 		if err != nil {
-			return nil, nil, err
-		}
-		for _, name := range names {
-			t := outcome.Topic{Kind: kind, Name: name}
-			if s.logged(t) {
-				continue
-			}
-			switch o, has := s.earlier(t); {
-			case !has:
-				open = append(open, name)
-			case prefix != stanceMeta && prefix != backedMeta:
-				stored = append(stored, o)
-			}
+			return nil, err
 		}
 	}
-	slices.Sort(open)
-	return stored, slices.Compact(open), nil
+	slices.SortFunc(topics, func(a, b outcome.Topic) int { return cmp.Or(cmp.Compare(a.Kind, b.Kind), cmp.Compare(a.Name, b.Name)) })
+	return slices.Compact(topics), nil
 }
