@@ -34,7 +34,7 @@ type Config struct {
 }
 
 // In is an input from the driver: [Vote], [Signed], [BadShares], [Certified], [Mute],
-// [UseLog], [Logged], [Known], [Prune] or [Resume].
+// [UseLog], [Logged], [Listed], [Known], [Prune] or [Resume].
 type In interface{ in() }
 
 // Vote is the vote of this node's operator. Repeating it does nothing. Changing it is
@@ -55,6 +55,9 @@ type UseLog struct{}
 // Logged says that the archive has a result from the log. The machine then sees to its certificate.
 type Logged struct{ Name string }
 
+// Listed has the names of results in the archive, the oldest first, for [Machine.List]. It comes before [Known].
+type Listed struct{ Names []string }
+
 // Known is a result from an earlier run, or one that a peer has proved.
 type Known struct{ Result Result }
 
@@ -72,6 +75,7 @@ func (Certified) in() {}
 func (Mute) in()      {}
 func (UseLog) in()    {}
 func (Logged) in()    {}
+func (Listed) in()    {}
 func (Known) in()     {}
 func (Prune) in()     {}
 func (Resume) in()    {}
@@ -123,7 +127,7 @@ type Machine struct {
 	open  []*instance // in the order in which they were first heard of
 	named map[string]*instance
 	done  map[string]Result
-	order []string // the names in done that are not pruned, oldest first
+	order []string // the names in done or from [Listed] that are not pruned, oldest first
 	muted bool
 	inLog bool // see [UseLog]
 
@@ -174,12 +178,15 @@ func (m *Machine) Input(in In) (Step, error) {
 		m.inLog = true
 	case Logged:
 		m.logged(&s, in.Name)
+	case Listed:
+		m.order = append(m.order, in.Names...)
 	case Known:
 		m.known(&s, in.Result)
 	case Prune:
 		err = m.prune(in.Name)
 	case Resume:
 		m.replaying = false
+		m.order = slices.DeleteFunc(m.order, func(name string) bool { return m.named[name] != nil }) // the log has overruled it
 		for _, i := range slices.Clone(m.open) {
 			m.logged(&s, i.name)
 		}
@@ -379,12 +386,13 @@ func (m *Machine) logged(s *Step, name string) {
 	if !final || r.Closed() {
 		return
 	}
-	if _, overruled := m.done[name]; overruled { // a result from before rules 2
+	opens := i == nil && len(m.Unfinished()) < MaxVotes
+	if _, overruled := m.done[name]; overruled || opens { // a result from before rules 2, which may be only listed
 		delete(m.done, name)
 		m.order = slices.DeleteFunc(m.order, func(n string) bool { return n == name })
 	}
 	if i == nil { // the others are done with it, so the driver has to ask for their shares
-		if len(m.Unfinished()) < MaxVotes {
+		if opens {
 			i = m.newInstance(name)
 			i.logged = aba.Of(r.Value)
 			m.named[name], m.open = i, append(m.open, i)

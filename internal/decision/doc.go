@@ -32,5 +32,5 @@
 //
 // A decided name must be remembered: to forget it would allow a second, different
 // decision. So the driver stores each result, and of a pruned one the name. The newest
-// [MaxKept] results are also in memory.
+// [MaxKept] results are listed. They are also in memory, or after a restart only their names.
 package decision

@@ -163,6 +163,11 @@ type Status struct {
 	Era         uint64 // of the certificate
 }
 
+// Status returns the status of a result that is not pruned.
+func (r Result) Status() Status {
+	return Status{Name: r.Name, State: Done, Vote: r.Vote, Voters: r.Voters, Rounds: r.Rounds, Coins: r.Coins, Value: r.Value, Certificate: r.Certificate, Era: r.Era}
+}
+
 // Lookup returns the status of a decision. It returns false if this node has not heard
 // of the name.
 func (m *Machine) Lookup(name string) (Status, bool) {
@@ -170,7 +175,7 @@ func (m *Machine) Lookup(name string) (Status, bool) {
 		if r.Pruned {
 			return Status{}, false
 		}
-		return Status{Name: name, State: Done, Vote: r.Vote, Voters: r.Voters, Rounds: r.Rounds, Coins: r.Coins, Value: r.Value, Certificate: r.Certificate, Era: r.Era}, true
+		return r.Status(), true
 	}
 	i := m.named[name]
 	if i == nil {
@@ -206,7 +211,7 @@ func (m *Machine) Backed(name string) aba.Set {
 
 // List returns at most limit decisions from index from on, and their total number. Open
 // ones come first; otherwise the oldest come first. Those that are only in the archive are
-// not in the list.
+// not in the list, except for the [Listed] ones. These have only a name: the caller reads them where no vote waits for that.
 func (m *Machine) List(from, limit int) (list []Status, total int) {
 	total = len(m.open) + len(m.order)
 	for k := from; k < total && len(list) < limit; k++ {
@@ -216,7 +221,10 @@ func (m *Machine) List(from, limit int) (list []Status, total int) {
 		} else {
 			name = m.order[k-len(m.open)]
 		}
-		st, _ := m.Lookup(name)
+		st := Status{Name: name}
+		if _, done := m.done[name]; done || k < len(m.open) {
+			st, _ = m.Lookup(name)
+		}
 		list = append(list, st)
 	}
 	return list, total

@@ -143,8 +143,8 @@ func (v *voter) verdicts(names []string) verdicts {
 	slices.Sort(o.open)
 	o.asked = slices.Sorted(slices.Values(d.Wanted()))
 
-	next, now, open := *inside[uint64](d, "next"), inside[uint64](d, "last"), *inside[map[string]uint64](d, "journals")
-	journals, last := map[string]uint64{}, *now
+	next, last, open := *inside[uint64](d, "next"), *inside[uint64](d, "newest.last"), *inside[map[string]uint64](d, "journals")
+	journals := map[string]uint64{}
 	for _, topic := range v.store.Epochs() {
 		err := v.store.Journal(topic, func(data []byte) error {
 			e, err := decision.DecodeEntry(v.quorum, data)
@@ -157,9 +157,12 @@ func (v *voter) verdicts(names []string) verdicts {
 			v.t.Fatal(err)
 		}
 	}
-	var err error
-	if o.newest, err = d.NewestResults(); err != nil || *now != last || !maps.Equal(journals, open) {
-		v.t.Fatalf("the store has journals %v and result %d, the node %v and %d: %v", journals, *now, open, last, err)
+	var stored uint64
+	for _, r := range o.stored {
+		stored = max(stored, r.Number)
+	}
+	if o.newest = d.NewestResults(); stored > last || !maps.Equal(journals, open) {
+		v.t.Fatalf("the store has journals %v and result %d, the node %v and %d", journals, stored, open, last)
 	}
 	return o
 }
@@ -170,17 +173,20 @@ func diffVoters(ran, restored *voter, names []string, pruned bool) string {
 		// These belong to others, or to one process.
 		"outcomes.Decider.peers", "outcomes.Decider.replica", "outcomes.Decider.store", "outcomes.Decider.changed",
 		// Numbers that are free are used again. [voter.verdicts] checks them against the store.
-		"outcomes.Decider.journals", "outcomes.Decider.next", "outcomes.Decider.last", "decision.Result.Number",
+		"outcomes.Decider.journals", "outcomes.Decider.next", "decision.Result.Number",
+		// Its pages begin anywhere. Their names are compared in verdicts.
+		"outcomes.Decider.newest",
 		// The order of these depends on what came first. They are compared in verdicts, named and from.
 		"outcomes.Decider.pending", "decision.Machine.open", "decision.tally.shares",
 	}
 	a, b := ran.verdicts(names), restored.verdicts(names)
 	switch {
 	case ran.keys.Rules == 0: // the store does not know which results are the newest
-		ignore = append(ignore, "decision.Machine.done", "decision.Machine.order", "node.verdicts.kept")
+		ignore = append(ignore, "decision.Machine.done", "decision.Machine.order", "node.verdicts.kept", "node.verdicts.newest")
 	case pruned: // only a restart fills the gap with an older result
 		ignore = append(ignore, "decision.Machine.done", "decision.Machine.order")
 		b.kept = b.kept[max(0, len(b.kept)-len(a.kept)):]
+		b.newest = b.newest[max(0, len(b.newest)-len(a.newest)):]
 	}
 	return cmp.Or(
 		statetest.Diff(ran.driver.replica.Decisions(), restored.driver.replica.Decisions(), ignore...),

@@ -1,17 +1,13 @@
 package outcomes
 
 import (
-	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"slices"
-	"strings"
 	"sync"
 	"time"
 
 	"abad/bft"
-	"abad/internal/codec"
 	"abad/internal/decision"
 	"abad/internal/logstore"
 	"abad/internal/node/peers"
@@ -30,6 +26,8 @@ const (
 	// unaskedTrips is for how many round trips a node waits for the shares of a certificate before it asks. Usually
 	// they come unasked.
 	unaskedTrips = 4
+	// warmResults is how many results a start reads. Peers may still speak of these.
+	warmResults = decision.MaxNames
 )
 
 // Decider stores decisions for the driver. Everything but the asking of peers runs on the driver's goroutine.
@@ -43,8 +41,7 @@ type Decider struct {
 
 	journals map[string]uint64 // the journal of each open decision
 	next     uint64            // the next free journal
-	keep     int               // how many results are in memory
-	last     uint64            // number of the last result
+	newest   newest
 
 	mu      sync.Mutex     // guards the fields below
 	pending []string       // names without a result here
@@ -106,6 +103,11 @@ func readResult(s *store.Store, name string) (r decision.Result, known bool, err
 
 // Persist stores results and deletes the votes behind them.
 func (d *Decider) Persist(results []decision.Result) error {
+	if d.newest.due() {
+		if err := d.newest.save(); err != nil {
+			return fmt.Errorf("list of decisions: %w", err)
+		}
+	}
 	for _, r := range results {
 		if err := d.storeResult(r); err != nil {
 			return fmt.Errorf("decision %q: %w", r.Name, err)
@@ -125,14 +127,32 @@ func (d *Decider) storeResult(r decision.Result) error {
 	if r.Pruned { // the log says so, and that is stored
 		return nil
 	}
-	d.last++
-	r.Number = d.last
+	overruled, err := logstore.RawMeta(d.store, decidedMeta+r.Name)
+	if err != nil {
+		return err
+	}
+	if overruled != nil {
+		d.newest.remove(r.Name)
+	}
+	r.Number = d.newest.number(r.Name)
 	record := store.Meta{Name: decidedMeta + r.Name, Data: d.protocol.encode(r)}
-	if topic, open := d.journals[r.Name]; open {
+	if topic, open := d.journals[r.Name]; open && !d.newest.due() {
 		delete(d.journals, r.Name)
 		return d.store.DropFor(topic, record)
 	}
-	return d.store.SetMeta(record.Name, record.Data)
+	return d.newest.save(record)
+}
+
+// prune closes a name, and deletes its result. If a crash leaves that, [readResult] hides it.
+func (d *Decider) prune(name string) error {
+	d.newest.remove(name)
+	if err := d.newest.save(store.Meta{Name: closedMeta + name, Data: []byte{1}}); err != nil {
+		return err
+	}
+	if err := d.store.DropMeta(decidedMeta + name); err != nil {
+		return err
+	}
+	return d.Input(decision.Prune{Name: name})
 }
 
 // dropJournal deletes the journal of a decision.
@@ -148,65 +168,18 @@ func (d *Decider) dropJournal(name string) error {
 	return nil
 }
 
-// NewestResults returns the names of the newest results in the store, the oldest first. Those without a
-// number are older than all others.
-func (d *Decider) NewestResults() ([]string, error) {
-	type numbered struct {
-		number uint64
-		name   string
-	}
-	var list []numbered
-	cut := func() {
-		slices.SortStableFunc(list, func(a, b numbered) int { return cmp.Compare(a.number, b.number) })
-		list = slices.Delete(list, 0, max(0, len(list)-d.keep))
-	}
-	err := d.store.Metas(decidedMeta, func(name string, data []byte) error {
-		var r decision.Result
-		if err := codec.Unmarshal(data, &r); err != nil {
-			return fmt.Errorf("stored result %q: %w", name, err)
-		}
-		d.last = max(d.last, r.Number)
-		list = append(list, numbered{r.Number, r.Name})
-		if len(list) > 2*d.keep {
-			cut()
-		}
-		return nil
-	})
-	cut()
-	names := make([]string, len(list))
-	for i, n := range list {
-		names[i] = n.name
-	}
-	return names, err
-}
-
-// finishPruning deletes the results that a crash has left after their names were closed.
-func (d *Decider) finishPruning() error {
-	var left []string
-	err := d.store.Metas(closedMeta, func(meta string, _ []byte) error {
-		result := decidedMeta + strings.TrimPrefix(meta, closedMeta)
-		data, err := logstore.RawMeta(d.store, result)
-		if data != nil {
-			left = append(left, result)
-		}
-		return err
-	})
-	for _, result := range left {
-		err = errors.Join(err, d.store.DropMeta(result))
-	}
-	return err
-}
+// NewestResults returns the names of the newest results in the store, the oldest first.
+func (d *Decider) NewestResults() []string { return d.newest.names() }
 
 // Restore restores the decisions: first the newest results, then the journals of open ones.
 func (d *Decider) Restore() error {
-	if err := d.finishPruning(); err != nil {
+	if err := d.newest.load(); err != nil {
 		return err
 	}
-	names, err := d.NewestResults()
-	if err != nil {
-		return err
-	}
-	for _, name := range names {
+	names := d.NewestResults()
+	cold := max(0, len(names)-warmResults)
+	d.Inform(decision.Listed{Names: names[:cold]})
+	for _, name := range names[cold:] {
 		r, _ := d.StoredResult(name)
 		if len(r.Certificate) == 0 { // the log has overruled it; or it cannot be read, and the node fails
 			continue

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	"abad/internal/decision"
 	"abad/internal/node/head"
@@ -87,8 +88,23 @@ func (s *Service) WaitDecision(ctx context.Context, name string) (decision.Statu
 // skips the first ones, as many as from says. Of the others the last [decision.MaxKept] are in the
 // list, and [Service.Decision] knows them all.
 func (s *Service) Decisions(ctx context.Context, from, limit int) (list []decision.Status, total int, err error) {
-	err = s.conf.Do(ctx, func() { list, total = s.conf.Replica.Decisions().List(from, limit) })
-	return list, total, err
+	if err = s.conf.Do(ctx, func() { list, total = s.conf.Replica.Decisions().List(from, limit) }); err != nil {
+		return nil, 0, err
+	}
+	for i, st := range list {
+		if st.State != "" {
+			continue
+		}
+		own, stored, broken := readResult(s.store, st.Name)
+		o, logged, err := readOutcome(s.store, outcome.Topic{Kind: outcome.Vote, Name: st.Name})
+		if err := errors.Join(broken, err); err != nil {
+			return nil, 0, err
+		}
+		if r, known := outcome.Prevailing(own, stored, o, logged); known && !r.Pruned {
+			list[i] = r.Status()
+		}
+	}
+	return slices.DeleteFunc(list, func(st decision.Status) bool { return st.State == "" }), total, nil // pruned meanwhile
 }
 
 // PruneDecision deletes the outcome of a certified decision. From then on its name gives
@@ -101,12 +117,7 @@ func (s *Service) PruneDecision(ctx context.Context, name string) error {
 			err = fmt.Errorf("%w: %q is not decided here", decision.ErrUnknown, name)
 			return
 		}
-		if err = s.store.SetMeta(closedMeta+name, []byte{1}); err == nil {
-			err = s.store.DropMeta(decidedMeta + name)
-		}
-		if err == nil {
-			err = s.decider.Input(decision.Prune{Name: name})
-		}
+		err = s.decider.prune(name)
 	})
 	return errors.Join(looked, err)
 }

@@ -191,8 +191,8 @@ func (s *Service) askCertified(ctx context.Context, id bft.ID, name string) (r d
 }
 
 func (s *Service) serveDecided(_ context.Context, _ bft.ID, name string) (r decision.Result, err error) {
-	known, err := logstore.ReadMeta(s.store, decidedMeta+name, &r)
-	if err == nil && !known {
+	r, known, err := readResult(s.store, name)
+	if err == nil && (!known || r.Pruned) {
 		err = fmt.Errorf("decision %q: %w", name, store.ErrNotFound)
 	}
 	r.Number = 0

@@ -2,6 +2,7 @@
 // owns the journals and results of votes, the book of agreements, the stored outcomes, and the records that wait for a block.
 //
 //	decisions.go   what clients ask about votes; decider.go stores these, on the driver's goroutine
+//	newest.go      the names of the newest results, so that a start reads no others
 //	agreements.go  proposals, and the reading of the log
 //	signatures.go  signs records and certificates; records.go submits the records
 //	snapshot.go    what a node that cannot read the whole log gets from its peers; undo.go keeps recent states for that
@@ -47,7 +48,7 @@ type Config struct {
 	Key     *coin.Key
 	Keys    logstore.Keys
 	Log     *slog.Logger
-	Keep    int // how many results are in memory
+	Keep    int // how many results are listed
 
 	// Retry runs a function again after each repair of a corrupt record, see [repair.Repairer.Retry].
 	Retry func(context.Context, func(context.Context) error) error
@@ -82,7 +83,8 @@ func New(c Config) *Service {
 	s := &Service{conf: c, peers: c.Peers, head: c.Head, store: c.Store, keys: c.Keys, records: &recordQueue{wake: make(chan struct{}, 1)}}
 	s.decider = &Decider{
 		peers: c.Peers, replica: c.Replica, store: c.Store, changed: &c.Head.Changed, fail: c.Fail,
-		keep: c.Keep, journals: map[string]uint64{}, next: FirstJournal, awaited: map[string]int{},
+		newest:   newest{store: c.Store, archived: func() bool { return false }, keep: c.Keep},
+		journals: map[string]uint64{}, next: FirstJournal, awaited: map[string]int{},
 	}
 	s.agreer = &agreer{store: c.Store, lost: head.ErrStopped, captures: map[*capture]bool{}}
 	s.use(current{Service: s})

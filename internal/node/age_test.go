@@ -1,0 +1,132 @@
+package node
+
+import (
+	"cmp"
+	"fmt"
+	"log/slog"
+	"runtime"
+	"slices"
+	"sync"
+	"testing"
+	"time"
+
+	"abad/aba"
+	"abad/bft"
+	"abad/internal/codec"
+	"abad/internal/decision"
+	"abad/internal/outcome"
+	"abad/store"
+)
+
+// oldName is the name of a vote from [cluster.giveOutcomes]. Their order is not that of the alphabet.
+func oldName(k int) string { return bft.Sum(fmt.Append(nil, k)).String()[:20] }
+
+func oldResult(k int) decision.Result {
+	return decision.Result{Name: oldName(k), Value: true, Certificate: make([]byte, 48), Vote: aba.One, Era: 1, Number: uint64(k + 1)}
+}
+
+// giveOutcomes gives a stopped node the outcomes of some votes, with their results, and of some agreements.
+func (c *cluster) giveOutcomes(i, votes, agreements int) {
+	c.change(i, func(s *store.Store) (err error) {
+		var records []store.Meta
+		for k := 0; k < votes+agreements && err == nil; k++ {
+			r := oldResult(k)
+			o := outcome.Outcome{Topic: outcome.Topic{Kind: outcome.Agreement, Name: r.Name}, Value: make([]byte, 32)}
+			if k < votes {
+				o, records = outcome.OfVote(r), append(records, store.Meta{Name: "decided/" + r.Name, Data: codec.Marshal(r)})
+			}
+			if records = append(records, store.Meta{Name: outcomeKey(o.Topic), Data: codec.Marshal(o)}); len(records) >= 4096 {
+				records, err = nil, s.SetMetas(records)
+			}
+		}
+		return cmp.Or(err, s.SetMetas(records))
+	})
+}
+
+// A node searches its store once for outcomes from before rules 2. After that it hands over only those that it has found.
+func TestTheHandOverSearchesOnce(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
+		c := underRules1(t, 4, nil)
+		give := func(name string, nodes ...int) {
+			for _, i := range nodes {
+				c.change(i, func(s *store.Store) error {
+					return s.SetMeta("decided/"+name, codec.Marshal(decision.Result{Name: name, Certificate: []byte{1}, Era: 1}))
+				})
+			}
+		}
+		handedOver := func(nodes ...int) {
+			for _, i := range nodes {
+				c.nodes[i].Reports.Want([]byte("a change"))
+				eventually(t, "the handover", func() bool { return c.nodes[i].Reports.Wanted() != nil })
+			}
+		}
+		give("found", 0, 3)
+		c.enterRules2(0, 1, 2)
+		handedOver(0, 1, 2)
+		c.killAll()
+		give("planted", 0, 1)
+		c.change(3, func(s *store.Store) error { // so only node 0 can ask for it
+			return s.SetMeta("unlogged", codec.Marshal(map[int]uint64{0: 2}))
+		})
+		c.startLinked(0, 1, 2, 3)
+		handedOver(0, 1)
+		c.awaitLogged(outcome.Vote, "found", 0)
+		if logged(c.nodes[0], outcome.Topic{Kind: outcome.Vote, Name: "planted"}) {
+			t.Error("the store was searched again")
+		}
+	})
+}
+
+// longest is the highest value that it has observed.
+type longest struct {
+	mu      sync.Mutex
+	seconds float64
+}
+
+func (l *longest) Observe(seconds float64) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.seconds = max(l.seconds, seconds)
+}
+
+// BenchmarkAge measures a node with many outcomes: the time from its start to its first block, its live heap then, and its longest
+// write to the journal during b.N values and a vote for every tenth. Give it -benchtime 30000x.
+func BenchmarkAge(b *testing.B) {
+	for _, count := range []int{50_000, 500_000} {
+		b.Run(fmt.Sprint(count), func(b *testing.B) {
+			c, journal := newCluster(b, 1), new(longest)
+			c.confs[0].Log = slog.New(slog.DiscardHandler)
+			c.giveOutcomes(0, count/2, count/2)
+			var starts []time.Duration
+			for k := range 10 {
+				c.kill(0)
+				c.nodes[0] = nil
+				began := time.Now()
+				c.start(0)
+				c.submitAll(k, k+1, 0)
+				starts = append(starts, time.Since(began))
+			}
+			var memory runtime.MemStats
+			runtime.GC()
+			runtime.GC() // pools
+			runtime.ReadMemStats(&memory)
+			c.kill(0)
+			c.confs[0].Observers.Journal = journal
+			c.start(0)
+			for k := len(starts); b.Loop(); k++ {
+				if _, err := c.nodes[0].Mempool.Submit(b.Context(), value(k)); err != nil {
+					b.Fatal(err)
+				}
+				if k%10 == 0 {
+					c.vote(fmt.Sprint(k), true, 0)
+				}
+			}
+			c.kill(0)
+			b.ReportMetric(milliseconds(starts[0]), "ms/upgrade") // the first start looks for the newest results
+			slices.Sort(starts)
+			b.ReportMetric(milliseconds(starts[len(starts)/2]), "ms/start")
+			b.ReportMetric(float64(memory.HeapAlloc)/1e6, "MB/heap")
+			b.ReportMetric(1000*journal.seconds, "ms/longest-write")
+		})
+	}
+}
