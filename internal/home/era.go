@@ -113,7 +113,7 @@ func (h *Home) WriteFollowed(i Introduction) error {
 func (h *Home) ReadFollowed() (*Introduction, error) {
 	path := filepath.Join(h.Dir, introductionFile)
 	data, err := read(path, maxRoster, false)
-	if errors.Is(err, fs.ErrNotExist) {
+	if errors.Is(err, fs.ErrNotExist) || system.BadRead(err) {
 		return nil, nil
 	}
 	if err != nil {

@@ -141,7 +141,13 @@ func (x *Index) tidy(ctx context.Context) error {
 		if some == nil {
 			return nil
 		}
+		if time.Since(x.refused) < quotaPause {
+			return errNoRoom
+		}
 		if err := x.merge(ctx, some, first); err != nil {
+			if system.NoRoom(err) {
+				x.refused = time.Now()
+			}
 			return err
 		}
 	}
@@ -170,6 +176,11 @@ func mergeable(runs []*run, first uint64, least int) (some []*run) {
 // spareRoom is what a merge leaves free, so that it does not halt the node.
 const spareRoom = 256 << 20
 
+// quotaPause follows a merge that has run out of room. Nothing shows a quota beforehand, and each attempt can halt the node.
+const quotaPause = 5 * time.Minute
+
+var errNoRoom = errors.New("the disk has no space to merge its files")
+
 // merge replaces adjoining runs by one, without the blocks before first.
 func (x *Index) merge(ctx context.Context, runs []*run, first uint64) error {
 	var all, open []*cursor
@@ -181,7 +192,7 @@ func (x *Index) merge(ctx context.Context, runs []*run, first uint64) error {
 		}
 	}
 	if free, err := system.FreeSpace(x.dir); err == nil && free < uint64(most)*entrySize+spareRoom {
-		return errors.New("the disk has no space to merge its files")
+		return errNoRoom
 	}
 	merged, err := x.writeRun(s, most, func(yield func(entry) bool) error {
 		for n := 0; len(open) > 0 && (n%(1<<16) > 0 || ctx.Err() == nil); n++ {

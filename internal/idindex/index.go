@@ -15,6 +15,7 @@ import (
 	"math"
 	"slices"
 	"sync"
+	"time"
 
 	"abad/api"
 	"abad/batch"
@@ -47,6 +48,7 @@ type Index struct {
 	work    chan struct{} // capacity 1: wakes the builder
 	changed pace.Broadcast
 	ended   chan struct{}
+	refused time.Time // when a merge last met a quota; only the builder uses it
 
 	// These are set before tail is.
 	key    [16]byte // clients choose the ids, and must not be able to choose their hashes
@@ -91,7 +93,7 @@ func (x *Index) Run(ctx context.Context) {
 
 // open takes the runs that belong to this log, and begins a table after its last block.
 func (x *Index) open() {
-	runs := openRuns(x.dir, x.log)
+	runs := openRuns(x.dir, x.log, x.logger)
 	if rand.Read(x.key[:]); len(runs) > 0 {
 		x.key = runs[0].key
 	}
@@ -215,10 +217,12 @@ func (x *Index) Lookup(from api.Position, vs ...batch.Value) (i int, candidates 
 	return i, candidates, gap
 }
 
+const rebuilt = "a part of the id index is damaged and is being rebuilt"
+
 // damaged leaves a run to the builder.
 func (x *Index) damaged(r *run, why error) {
 	if !r.damaged.Swap(true) {
-		x.logger.Warn("a part of the id index is damaged and is being rebuilt", "err", why)
+		x.logger.Warn(rebuilt, "err", why)
 		pace.Wake(x.work)
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"hash/crc32"
+	"log/slog"
 	"os"
 	"path/filepath"
 	"slices"
@@ -15,6 +16,7 @@ import (
 	"sync/atomic"
 
 	"abad/bft"
+	"abad/internal/system"
 )
 
 // The file of a run has pages, and then a footer:
@@ -128,7 +130,7 @@ func (r *run) write(dir string, block bft.Hash, most int, entries source) (err e
 type source func(yield func(entry) bool) error
 
 // openRuns returns sound runs of this log that have one key and do not overlap, in order. It deletes all other files.
-func openRuns(dir string, log Log) (runs []*run) {
+func openRuns(dir string, log Log, logger *slog.Logger) (runs []*run) {
 	var all []*run
 	files, _ := os.ReadDir(dir) // a write says what is wrong
 	for _, f := range files {
@@ -136,6 +138,9 @@ func openRuns(dir string, log Log) (runs []*run) {
 		if r, err := openRun(path, log); err == nil {
 			all = append(all, r)
 		} else if filepath.Ext(path) == ".ids" {
+			if system.BadRead(err) { // other faults of a footer are what a crash leaves
+				logger.Warn(rebuilt, "err", err)
+			}
 			_ = os.Remove(path)
 		}
 	}

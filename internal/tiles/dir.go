@@ -12,6 +12,7 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+	"sync/atomic"
 
 	"golang.org/x/mod/sumdb/tlog"
 
@@ -20,8 +21,15 @@ import (
 
 // Dir is a directory that any web server can serve. It is safe for concurrent use.
 type Dir struct {
+	// Mended, if it is set, gets the path of each damaged tile that a [Writer] has replaced.
+	Mended func(path string)
+
 	path   string
 	unlock func() error
+
+	writing sync.RWMutex   // held for reading while a file may be unfinished
+	tidying sync.WaitGroup // see [Dir.tidy]
+	closed  atomic.Bool
 
 	mu     sync.Mutex // held while partial tiles are pinned or removed
 	pinned [2]int64   // the sizes whose partial tiles stay, the newer one first
@@ -44,7 +52,11 @@ func Open(path string) (*Dir, error) {
 }
 
 // Close lets others open the directory.
-func (d *Dir) Close() error { return d.unlock() }
+func (d *Dir) Close() error {
+	d.closed.Store(true)
+	d.tidying.Wait()
+	return d.unlock()
+}
 
 // File returns the path of a file in the directory.
 func (d *Dir) File(name string) string { return filepath.Join(d.path, filepath.FromSlash(name)) }
@@ -160,14 +172,22 @@ func (d *Dir) put(t tlog.Tile, data []byte, flushed int64) error {
 		return err
 	}
 	old, err := io.ReadAll(io.LimitReader(f, MaxBytes(found)+1))
-	if err := errors.Join(err, f.Close()); err != nil {
+	unreadable := system.BadRead(err)
+	if err := errors.Join(err, f.Close()); err != nil && !unreadable {
 		return err
 	}
-	if found.W >= t.W && !bytes.HasPrefix(old, data) || found.W <= t.W && !bytes.HasPrefix(data, old) {
-		if !InTree(found, flushed) {
-			return fmt.Errorf("%s %w", f.Name(), ErrDiffers)
+	differs := found.W >= t.W && !bytes.HasPrefix(old, data) || found.W <= t.W && !bytes.HasPrefix(data, old)
+	if unreadable { // only what is left can be the trace of another log
+		differs = !bytes.HasPrefix(old, data) && !bytes.HasPrefix(data, old)
+	}
+	if differs && !InTree(found, flushed) {
+		return fmt.Errorf("%s %w", f.Name(), ErrDiffers)
+	}
+	if differs || unreadable {
+		written, err := d.restore(t, data)
+		if d.Mended != nil && slices.Contains(written, f.Name()) {
+			d.Mended(f.Name())
 		}
-		_, err := d.restore(t, data)
 		return err
 	}
 	if found.W >= t.W {
@@ -187,7 +207,7 @@ func (d *Dir) restore(t tlog.Tile, data []byte) (written []string, err error) {
 		if err != nil {
 			return written, err
 		}
-		if old, _ := d.Read(form); bytes.Equal(old, data[:start.Size()]) {
+		if old, err := d.Read(form); err == nil && bytes.Equal(old, data[:start.Size()]) {
 			continue
 		}
 		if err := d.write(d.File(Path(form)), data[:start.Size()]); err != nil {

@@ -25,6 +25,8 @@ const (
 // write is atomic. The file is durable once its directories are synced. It is made in its own directory, which may be on
 // another file system than the top one.
 func (d *Dir) write(path string, data []byte) error {
+	d.writing.RLock()
+	defer d.writing.RUnlock()
 	if err := makeDirs(filepath.Dir(path)); err != nil {
 		return err
 	}
@@ -63,36 +65,55 @@ func openUp(dir string) error {
 	return os.Chmod(dir, info.Mode()|dirMode)
 }
 
+// tidiedFirst is how many names a start waits for. There are two for each 256 values of the log.
+const tidiedFirst = 10_000
+
 // tidy removes what a crash has left, and opens up the directories of tiles that a crash or an earlier release has left closed.
+// In a long log it goes on in the background.
 func (d *Dir) tidy() error {
-	if err := os.RemoveAll(d.File(formerScratch)); err != nil {
+	if err := os.RemoveAll(d.File(formerScratch)); err != nil && !system.NoRoom(err) {
 		return err
 	}
-	if _, err := removeUnfinished(d.path); err != nil {
+	if _, _, err := d.removeUnfinished(d.path); err != nil {
 		return err
 	}
-	for open := []string{d.File("tile")}; len(open) > 0; {
-		below, err := removeUnfinished(open[0])
+	open := []string{d.File("tile")}
+	next := func() (names int, err error) {
+		below, names, err := d.removeUnfinished(open[0])
 		if err == nil {
 			_ = openUp(open[0]) // it may be a mount point of somebody else, who has chosen its mode
-		} else if !errors.Is(err, fs.ErrNotExist) {
-			return err
 		}
 		open = append(open[1:], below...)
+		return names, err
 	}
+	for seen := 0; len(open) > 0 && seen < tidiedFirst; {
+		names, err := next()
+		if seen += names; err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return err
+		}
+	}
+	d.tidying.Go(func() {
+		for len(open) > 0 && !d.closed.Load() {
+			_, _ = next() // who needs a file says what is wrong
+		}
+	})
 	return nil
 }
 
-// removeUnfinished returns the directories in dir that can have tiles.
-func removeUnfinished(dir string) (below []string, err error) {
+// removeUnfinished returns the directories in dir that can have tiles, and how many names it has.
+func (d *Dir) removeUnfinished(dir string) (below []string, names int, err error) {
 	entries, err := os.ReadDir(dir)
 	for _, e := range entries {
 		path := filepath.Join(dir, e.Name())
 		if e.IsDir() && (e.Name() == "entries" || strings.Trim(e.Name(), "x0123456789.p") == "") {
 			below = append(below, path)
 		} else if strings.HasPrefix(e.Name(), unfinished) {
-			err = errors.Join(err, os.Remove(path))
+			d.writing.Lock()
+			if failed := os.Remove(path); !system.NoRoom(failed) {
+				err = errors.Join(err, failed)
+			}
+			d.writing.Unlock()
 		}
 	}
-	return below, err
+	return below, len(entries), err
 }

@@ -12,6 +12,7 @@ import (
 
 	"abad/bft"
 	"abad/internal/pace"
+	"abad/internal/system"
 	"abad/internal/tiles"
 )
 
@@ -108,6 +109,8 @@ func (b *builder) resume(ctx context.Context) (err error) {
 		if b.tree, err = b.reopen(last); err == nil {
 			b.height, b.block, b.values = last.height, last.block, last.N
 			return b.state.goOnAfter(b.height)
+		} else if system.NoRoom(err) {
+			return err
 		}
 		b.earlier = append(slices.Clip(b.earlier), last.Tree)
 		b.conf.Log.Warn("recomputing the tree", "because", err)

@@ -27,6 +27,7 @@ import (
 	"abad/batch"
 	"abad/bft"
 	"abad/internal/c2sp"
+	"abad/internal/system"
 	"abad/internal/text"
 	"abad/internal/tiles"
 	"abad/ledger"
@@ -83,6 +84,7 @@ type Log struct {
 	builder   *builder
 	cosigner  *cosigner
 	publisher *publisher
+	unwritten bool // the policy, for lack of room
 }
 
 // Open checks the directories, and writes the policy. It starts nothing.
@@ -110,7 +112,10 @@ func Open(conf Config) (_ *Log, err error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := l.writePolicy(self.policy); err != nil {
+	if err := l.checkPolicy(self.policy, found); err != nil {
+		return nil, err
+	}
+	if err := l.writePolicy(self.policy); err != nil && !l.unwritten {
 		return nil, err
 	}
 	if members, _ := self.policy.Group(Members); members.Needed < conf.Quorum.Amplify() {
@@ -118,6 +123,7 @@ func Open(conf Config) (_ *Log, err error) {
 			"needs", members.Needed, "should_need", conf.Quorum.Amplify())
 	}
 	l.original = &original{state: l.state, log: conf.Log}
+	l.state.sizes.original, l.dir.Mended = l.original, l.original.mended
 	l.tiles = &tiles.Mender{Dir: l.dir, Leaves: l.original.leaves, Mended: l.original.mended}
 	l.others = newOthers(self, conf.RootCAs)
 	l.cosigner = &cosigner{self: self, tiles: l.tiles, evidence: newEvidence(conf.State, conf.Log), early: map[c2sp.Key]*claim{}}
@@ -138,13 +144,14 @@ func (l *Log) readCheckpoint(self identity) (*c2sp.Signed, error) {
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
 	}
-	if err != nil {
+	if err != nil && !system.BadRead(err) {
 		return nil, err
 	}
+	unreadable := err != nil
 	data = text.Clean(data)
 	c, err := c2sp.Unsigned(data)
 	ours := bytes.HasPrefix(data, []byte(self.origin()+"\n")) || bytes.Contains(data, []byte("\n— "+self.origin()+" "))
-	if ours && (err != nil || c.Origin != self.origin()) {
+	if unreadable || ours && (err != nil || c.Origin != self.origin()) {
 		l.conf.Log.Warn("the checkpoint is damaged, and will be replaced", "file", path)
 		return nil, nil
 	}
@@ -167,17 +174,46 @@ func (l *Log) readCheckpoint(self identity) (*c2sp.Signed, error) {
 // ErrNoPolicy says that a follower would sign alone where readers trust other keys.
 var ErrNoPolicy = errors.New("names other signers, and this follower has no policy")
 
-func (l *Log) writePolicy(policy *c2sp.Policy) error {
+// checkPolicy returns an error if the policy in the directory must not be replaced.
+func (l *Log) checkPolicy(policy *c2sp.Policy, found *c2sp.Signed) error {
 	path := l.dir.File(PolicyFile)
 	old, err := ReadPolicy(path)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
+	case system.BadRead(err) && (l.conf.Policy != nil || found != nil && l.signedAlone()):
+		l.conf.Log.Warn("the policy is damaged, and will be replaced", "file", path)
 	case err != nil:
 		return fmt.Errorf("%w: remove it, or choose another directory", err)
 	case l.conf.Policy == nil && old.String() != policy.String():
 		return fmt.Errorf("%s %w", path, ErrNoPolicy)
 	}
-	return l.dir.Replace(PolicyFile, []byte(policy.String()))
+	return nil
+}
+
+// signedAlone reports whether the checkpoint has only the two signatures that one follower makes.
+func (l *Log) signedAlone() bool {
+	data, err := text.ReadBytes(l.dir.File(CheckpointFile), c2sp.MaxNote)
+	return err == nil && bytes.Count(data, []byte("\n— ")) == 2
+}
+
+func (l *Log) writePolicy(policy *c2sp.Policy) error {
+	err := l.dir.Replace(PolicyFile, []byte(policy.String()))
+	l.unwritten = system.NoRoom(err)
+	return err
+}
+
+// publish first writes the policy, if there was no room at the start. A failure ends the builder too, so it waits for
+// the signature that pruning needs.
+func (l *Log) publish(ctx context.Context) error {
+	if l.unwritten {
+		if _, err := l.cosigner.head.wait(ctx, func(*head) bool { return true }); err != nil {
+			return err
+		}
+		if err := l.writePolicy(l.cosigner.self.policy); err != nil {
+			return err
+		}
+	}
+	return l.publisher.run(ctx)
 }
 
 // Run publishes the blocks until ctx ends, and then returns nil. An error is about this machine, [ErrDamaged],
@@ -187,7 +223,7 @@ func (l *Log) Run(ctx context.Context, blocks Blocks) error {
 	l.original.blocks.set(&blocks)
 	parts, running := errgroup.WithContext(ctx)
 	parts.Go(func() error { return l.builder.run(running) })
-	parts.Go(func() error { return l.publisher.run(running) })
+	parts.Go(func() error { return l.publish(running) })
 	if err := parts.Wait(); ctx.Err() == nil {
 		return fmt.Errorf("transparency log: %w", err)
 	}

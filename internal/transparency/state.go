@@ -36,7 +36,7 @@ const (
 type state struct {
 	dir   string
 	last  *mark // nil: none
-	sizes *os.File
+	sizes *sizes
 	added *bufio.Writer
 }
 
@@ -48,6 +48,7 @@ type mark struct {
 }
 
 func openState(dir, origin string, log *slog.Logger) (s *state, err error) {
+	const recomputed = "a file of the transparency log is damaged and is being recomputed"
 	s = &state{dir: dir}
 	path := filepath.Join(dir, signedFile)
 	data, err := text.ReadBytes(path, c2sp.MaxNote)
@@ -56,11 +57,13 @@ func openState(dir, origin string, log *slog.Logger) (s *state, err error) {
 	}
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
+	case system.BadRead(err):
+		log.Warn(recomputed, "file", path, "err", err)
 	case err != nil:
 		return nil, err
 	default:
 		if last, err := parseMark(string(data)); err != nil {
-			log.Warn("a file of the transparency log is damaged and is being recomputed", "file", path, "err", err)
+			log.Warn(recomputed, "file", path, "err", err)
 		} else if s.last = last; last.Origin != origin {
 			return nil, fmt.Errorf("this follower has signed the log %q, not %q: if that name is no longer needed, remove %s", s.last.Origin, origin, path)
 		}
@@ -68,9 +71,11 @@ func openState(dir, origin string, log *slog.Logger) (s *state, err error) {
 	if err := errors.Join(os.MkdirAll(dir, 0o700), system.SyncDir(filepath.Dir(dir))); err != nil {
 		return nil, err
 	}
-	if s.sizes, err = os.OpenFile(filepath.Join(dir, sizesFile), os.O_RDWR|os.O_CREATE, 0o600); err != nil {
+	f, err := os.OpenFile(filepath.Join(dir, sizesFile), os.O_RDWR|os.O_CREATE, 0o600)
+	if err != nil {
 		return nil, err
 	}
+	s.sizes = &sizes{file: f}
 	return s, nil
 }
 
@@ -159,13 +164,16 @@ func (s *state) add(size int64) error {
 	return err
 }
 
-// save makes all durable.
+// save makes all durable. A start needs no room for that, since pruning waits for its signature.
 func (s *state) save(m mark) error {
 	if err := errors.Join(s.added.Flush(), s.sizes.Sync()); err != nil {
 		return err
 	}
-	if err := system.WriteAtomically(filepath.Join(s.dir, signedFile), s.dir, []byte(m.String()), 0o600); err != nil {
-		return err
+	path := filepath.Join(s.dir, signedFile)
+	if old, err := text.ReadBytes(path, c2sp.MaxNote); err != nil || string(old) != m.String() {
+		if err := system.WriteAtomically(path, s.dir, []byte(m.String()), 0o600); err != nil {
+			return err
+		}
 	}
 	s.last = &m
 	return system.SyncDir(s.dir)

@@ -5,7 +5,9 @@ import (
 	"cmp"
 	"context"
 	"crypto/sha256"
+	"errors"
 	"io"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -43,13 +45,18 @@ func (t *Transfer) receivedPath() string { return filepath.Join(t.conf.Dir, rece
 // receive makes the snapshot with these digests durable, together with its base.
 func (t *Transfer) receive(ctx context.Context, height uint64, digests []byte, from []bft.ID) (m *manifest, err error) {
 	f, err := os.OpenFile(t.receivedPath(), os.O_RDWR|os.O_CREATE|os.O_TRUNC, 0o600)
-	if err != nil {
+	if system.NoRoom(err) {
+		return nil, errNoRoom
+	} else if err != nil {
 		return nil, err
 	}
 	s := &snapshot{height, f, t.store}
 	defer func() {
 		if s.close(); err != nil {
 			t.discard()
+		}
+		if system.NoRoom(err) && t.store.Err() == nil { // as at a quota
+			err = errNoRoom
 		}
 	}()
 	if err := t.download(ctx, s, digests, from); err != nil {
@@ -93,11 +100,21 @@ func (t *Transfer) interrupted() *manifest {
 		return nil
 	}
 	digest, err := digestOf(t.receivedPath())
+	t.unreadable(err)
 	passed := m.Height < t.store.Height() && !m.PartsOnly
 	if err != nil || digest != m.Digest || m.Era != t.conf.Keys.Ended.Era() || passed || !slices.Equal(m.Parts, t.names) {
 		return nil
 	}
 	return m
+}
+
+// unreadable reports and logs that an error is damage to the file, which is then fetched again.
+func (t *Transfer) unreadable(err error) bool {
+	failed, is := errors.AsType[*fs.PathError](err)
+	if is = is && failed.Path == t.receivedPath() && system.BadRead(err); is {
+		t.conf.Log.Warn("the snapshot is damaged, and is fetched again", "err", err)
+	}
+	return is
 }
 
 // discard frees the space of the file, if there is one.

@@ -7,6 +7,7 @@ import (
 	"math"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"abad/bft"
@@ -14,6 +15,7 @@ import (
 	"abad/internal/node/peers"
 	"abad/internal/pace"
 	"abad/internal/retry"
+	"abad/internal/system"
 	"abad/store"
 )
 
@@ -46,6 +48,8 @@ type lease struct {
 	captures    []Capture // nil once the export has begun
 	began, used time.Time
 	cancel      context.CancelFunc // ends the export, and closes the file
+
+	damaged atomic.Bool // a chunk cannot be read
 
 	done     chan struct{} // closed when the following are set
 	snapshot *snapshot
@@ -158,7 +162,11 @@ func (s *Server) serveChunk(_ context.Context, from bft.ID, r peers.ChunkRequest
 	if l == nil || l.height != r.Height || !pace.Closed(l.done) || r.Index >= uint64(len(l.digests)/len(bft.Hash{})) {
 		return nil, fmt.Errorf("chunk %d of the snapshot of block %d: %w", r.Index, r.Height, store.ErrNotFound)
 	}
-	return l.snapshot.chunk(r.Index)
+	data, err := l.snapshot.chunk(r.Index)
+	if system.BadRead(err) && !l.damaged.Swap(true) {
+		s.conf.Log.Warn("a snapshot for a peer is damaged, and is made again", "err", err)
+	}
+	return data, err
 }
 
 // Run makes the snapshots, and ends their leases, until ctx ends.
@@ -171,7 +179,7 @@ func (s *Server) Run(ctx context.Context) {
 		s.mu.Lock()
 		for peer, l := range s.leases {
 			over := time.Since(l.used) > idleLease && (time.Since(l.began) > longestHold || !s.conf.Peers.Answers(peer))
-			failed := pace.Closed(l.done) && l.digests == nil // the next request tries again
+			failed := pace.Closed(l.done) && l.digests == nil || l.damaged.Load() // the next request tries again
 			if look = time.After(time.Second); over || failed || !hasRoom(s.conf.Store) {
 				s.end(peer)
 			} else if captures := l.captures; captures != nil {

@@ -161,7 +161,7 @@ func (t *Transfer) report(format string, args ...any) {
 func (t *Transfer) failed(err error) (again bool) {
 	why, is := errors.AsType[blocked](err)
 	again = is || errors.Is(err, errAgain) || errors.Is(err, catchup.ErrUnconfirmed) || errors.Is(err, catchup.ErrDropped) ||
-		errors.Is(err, logstore.ErrUncertified) || errors.Is(err, store.ErrCorrupt)
+		errors.Is(err, logstore.ErrUncertified) || errors.Is(err, store.ErrCorrupt) || t.unreadable(err)
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	switch {
