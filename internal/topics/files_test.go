@@ -1,0 +1,253 @@
+package topics
+
+import (
+	"errors"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"runtime"
+	"strings"
+	"sync/atomic"
+	"syscall"
+	"testing"
+
+	"github.com/syndtr/goleveldb/leveldb"
+	"github.com/syndtr/goleveldb/leveldb/opt"
+	"github.com/syndtr/goleveldb/leveldb/storage"
+	"github.com/syndtr/goleveldb/leveldb/util"
+
+	"abad/internal/testnet"
+)
+
+// faultyDisk has a quota for one type of files, or a page of the tables that cannot be read.
+type faultyDisk struct {
+	storage.Storage
+	limited storage.FileType
+	left    atomic.Int64
+	badPage int64 // its offset
+}
+
+func (f *faultyDisk) open(t *testing.T, dir string, o opt.Options) *database {
+	d := &database{dir: dir, options: &o, recent: map[string][]byte{}}
+	var err error
+	d.files, d.disk, err = openLevelDB(func(s storage.Storage, o *opt.Options) (*leveldb.DB, error) {
+		f.Storage, s.(*files).Storage = s.(*files).Storage, f
+		return leveldb.Open(s, o)
+	}, dir, &o)
+	must(t, err)
+	return d
+}
+
+type limitedWriter struct {
+	storage.Writer
+	left *atomic.Int64
+}
+
+func (w limitedWriter) Write(data []byte) (int, error) {
+	over := -w.left.Add(-int64(len(data)))
+	if over <= 0 {
+		return w.Writer.Write(data)
+	}
+	n, _ := w.Writer.Write(data[:max(0, int64(len(data))-over)])
+	return n, syscall.EDQUOT
+}
+
+func (f *faultyDisk) Create(fd storage.FileDesc) (storage.Writer, error) {
+	w, err := f.Storage.Create(fd)
+	if fd.Type == f.limited && err == nil {
+		w = limitedWriter{w, &f.left}
+	}
+	return w, err
+}
+
+type badReader struct {
+	storage.Reader
+	name string
+	page int64
+}
+
+func (r badReader) ReadAt(data []byte, at int64) (int, error) {
+	if at < r.page+4096 && at+int64(len(data)) > r.page {
+		return 0, &fs.PathError{Op: "read", Path: r.name, Err: syscall.EIO}
+	}
+	return r.Reader.ReadAt(data, at)
+}
+
+func (f *faultyDisk) Open(fd storage.FileDesc) (storage.Reader, error) {
+	r, err := f.Storage.Open(fd)
+	if fd.Type == storage.TypeTable && f.badPage > 0 && err == nil {
+		r = badReader{r, fd.String(), f.badPage}
+	}
+	return r, err
+}
+
+func strictOptions() *opt.Options {
+	strict := options
+	strict.Strict, strict.WriteBuffer = strict.Strict|opt.StrictJournal, 256*opt.KiB
+	return &strict
+}
+
+func TestAWriteWithoutRoomIsNoDamage(t *testing.T) {
+	for kind, lefts := range map[storage.FileType][]int64{
+		storage.TypeManifest: {3, 7, 12},
+		storage.TypeJournal:  {3, 7, 12, blockSize - 100, blockSize, 2*blockSize + 9},
+	} {
+		for _, left := range lefts {
+			dir, disk := t.TempDir(), &faultyDisk{limited: kind}
+			disk.left.Store(1 << 30)
+			d := disk.open(t, dir, *strictOptions())
+			d.put("key", []byte("flushed"))
+			must(t, d.flush())
+			disk.left.Store(left)
+			d.put("large", make([]byte, 3*blockSize))
+			err := d.flush()
+			if err == nil {
+				err = classify(dir, d.files.CompactRange(util.Range{}))
+			}
+			if d.close(); !lacksRoom(err) {
+				t.Fatalf("%v with %d bytes left: %v", kind, left, err)
+			}
+			if d, err = openDatabaseWith(dir, true, strictOptions()); err != nil {
+				t.Fatalf("%v with %d bytes left: %v", kind, left, err)
+			}
+			if value, err := d.get("key"); string(value) != "flushed" {
+				t.Errorf("%v with %d bytes left: %q, %v", kind, left, value, err)
+			}
+			d.close()
+		}
+	}
+}
+
+// withTable returns a closed database with one table, and the path of a file there.
+func withTable(t *testing.T, records uint64, pattern string) (dir, path string) {
+	dir = t.TempDir()
+	d, err := openDatabase(dir, false)
+	must(t, err)
+	for i := range records {
+		d.put(numbered(recordKey, i), make([]byte, 130))
+	}
+	must(t, d.flush())
+	d.close()
+	d, err = openDatabase(dir, true)
+	must(t, err)
+	d.close()
+	paths, _ := filepath.Glob(filepath.Join(dir, pattern))
+	return dir, paths[0]
+}
+
+// Neither may pass for a torn write: LevelDB would forget a table, and delete it.
+func TestDamageToAManifestIsNoTornWrite(t *testing.T) {
+	for name, change := range map[string]func([]byte) []byte{
+		"a length": func(data []byte) []byte { data[5] ^= 1; return data },
+		"cut":      func(data []byte) []byte { return data[:len(data)-3] },
+	} {
+		dir := t.TempDir()
+		d, err := openDatabase(dir, false)
+		must(t, err)
+		d.put("key", []byte("flushed"))
+		must(t, d.flush())
+		d.put("filler", make([]byte, options.WriteBuffer))
+		must(t, d.flush(), d.files.CompactRange(util.Range{Start: []byte("z")})) // waits for the table
+		d.close()
+		paths, _ := filepath.Glob(filepath.Join(dir, "MANIFEST-*"))
+		data, err := os.ReadFile(paths[0])
+		must(t, err, os.WriteFile(paths[0], change(data), 0o600))
+		if _, err := openDatabase(dir, true); !errors.Is(err, errDamaged) {
+			t.Errorf("%s: %v", name, err)
+		}
+	}
+}
+
+func TestAChangedLengthInAJournalIsNoTornWrite(t *testing.T) {
+	dir := t.TempDir()
+	d, err := openDatabase(dir, false)
+	must(t, err)
+	d.put("key", []byte("flushed"))
+	must(t, d.flush())
+	d.close()
+	paths, _ := filepath.Glob(filepath.Join(dir, "*.log"))
+	data, err := os.ReadFile(paths[0])
+	data[5] ^= 1
+	must(t, err, os.WriteFile(paths[0], data, 0o600))
+	if _, err := openDatabaseWith(dir, true, strictOptions()); !errors.Is(err, errDamaged) {
+		t.Error(err)
+	}
+}
+
+func TestOnlyAStartBeginsAManifest(t *testing.T) {
+	if size := options.GetMaxManifestFileSize(); size < 1<<60 {
+		t.Errorf("LevelDB would lose a write when its manifest has %d bytes", size)
+	}
+}
+
+func TestAFooterCannotAskForMemory(t *testing.T) {
+	dir, path := withTable(t, 50_000, "*.ldb")
+	table, err := os.ReadFile(path)
+	must(t, err)
+	var before, after runtime.MemStats
+	for at := len(table) - 48; at < len(table)-36; at++ {
+		table[at] ^= 0x80
+		must(t, os.WriteFile(path, table, 0o600))
+		table[at] ^= 0x80
+		d, err := openDatabase(dir, true)
+		must(t, err)
+		runtime.ReadMemStats(&before)
+		_, err = d.get(numbered(recordKey, 7))
+		runtime.ReadMemStats(&after)
+		if d.close(); after.TotalAlloc-before.TotalAlloc > 400<<20 || err != nil && !errors.Is(err, errDamaged) {
+			t.Errorf("byte %d: %d MiB, %v", at, (after.TotalAlloc-before.TotalAlloc)>>20, err)
+		}
+	}
+}
+
+func TestAnUnreadablePageOfATable(t *testing.T) {
+	const records = 5000
+	dir, path := withTable(t, records, "*.ldb")
+	info, err := os.Stat(path)
+	must(t, err)
+	for page := int64(4096); page < info.Size(); page += 4096 {
+		if page > 8192 && page < info.Size()-8*4096 { // the last ones have the filter and the index
+			continue
+		}
+		d, err := (&faultyDisk{badPage: page}).open(t, dir, *strictOptions()), error(nil)
+		for i := uint64(0); i < records && err == nil; i++ {
+			_, err = d.get(numbered(recordKey, i))
+		}
+		if d.close(); !errors.Is(err, errDamaged) || !strings.Contains(err.Error(), filepath.Base(path)) {
+			t.Errorf("offset %d: %v", page, err)
+		}
+	}
+	lenient := options
+	lenient.Strict = opt.StrictBlockChecksum
+	d := (&faultyDisk{badPage: 8192}).open(t, dir, lenient)
+	defer d.close()
+	if keys, err := d.keys(recordKey, "", records); err != nil || len(keys) < records-100 || len(keys) == records {
+		t.Errorf("%d records are left: %v", len(keys), err)
+	}
+}
+
+// Pruning waits for the sweep, so that goes ahead of a repair without room. The repair loses nothing by that.
+func TestARepairOfValuesWaitsForRoom(t *testing.T) {
+	testnet.Bubble(t, func(t *testing.T) {
+		r := newRig(t)
+		fill, free := r.onDiskThatFills()
+		register(3, r)
+		r.pruneAll()
+		r.grow(r.entry("later", "value"))
+		rest()
+		r.restart(func() { must(t, setValuesAside(r.config.Dir)); fill() })
+		r.pruneAll()
+		if first, height := r.config.Reader.First(), r.config.Store.Height(); first <= height || !exists(r.path(damagedValuesDir)) {
+			t.Fatalf("block %d of %d is the first, and these are left: %v", first, height, damagedValues(r.config.Dir))
+		}
+		r.restart(func() { must(t, setValuesAside(r.config.Dir)) })
+		rest()
+		r.restart(free)
+		rest()
+		r.hasRegistered(3)
+		r.shows("later", "value")
+		if left := damagedValues(r.config.Dir); len(left) > 0 {
+			t.Error("not deleted:", left)
+		}
+	})
+}
