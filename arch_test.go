@@ -79,6 +79,7 @@ var house = []room{
 	{"home", "text names codec system freeport release access bft batch coin ledger net api proof"},
 	{"keygen", "codec pace retry bft coin dkg store net wire"},
 	{"health", "names bft api"},
+	{"accusation", "text system bft"},
 	{"fresh", "pace api"},
 	{"idindex", "pace system bft batch api"},
 	{"logstore", "codec pace bft batch coin seal ledger chain store api proof idindex"},
@@ -90,7 +91,7 @@ var house = []room{
 	{"follow", "names codec pace bft batch ledger store api proof client health fresh logstore beacons unseal logsync repair topics"},
 	{"transparency", "text pace system release c2sp tiles bft batch ledger"},
 	{"node/head", "pace bft replica net"},
-	{"node/peers", "codec pace bft batch coin rbc aba acs ledger decision outcome handover attest replica store retry net wire api logstore beacons unseal logsync repair topics"},
+	{"node/peers", "codec pace bft batch coin rbc aba acs ledger decision outcome handover attest replica store retry net wire api logstore beacons unseal logsync repair topics names health accusation"},
 	{"node/spelling", "text bft decision"},
 	{"node/rollback", "codec pace bft replica store retry wire logstore node/head node/peers"},
 	{"node/signer", "codec pace bft coin ledger chain store retry net logstore beacons node/head node/peers"},
@@ -100,16 +101,16 @@ var house = []room{
 	{"node/transfer", "codec pace system bft ledger replica store retry net logstore logsync repair node/head node/peers node/rollback node/mempool node/catchup"},
 	{"node/outcomes", "text codec pace system bft batch coin aba ledger decision agree outcome handover replica store retry fresh logstore node/head node/peers node/spelling node/signer node/mempool node/transfer"},
 	{"node/offline", "codec pace bft ledger store net wire logstore beacons repair node/head node/peers node/rollback node/transfer node/outcomes"},
-	{"node", "names codec pace system access bft batch coin acs ledger dkg decision outcome replica store retry net wire api proof health fresh logstore beacons unseal logsync repair node/head node/peers node/rollback node/signer node/attester node/mempool node/catchup node/transfer node/outcomes node/offline topic topics"},
+	{"node", "names codec pace system access bft batch coin acs ledger dkg decision outcome replica store retry net wire api proof health fresh logstore beacons unseal logsync repair node/head node/peers node/rollback node/signer node/attester node/mempool node/catchup node/transfer node/outcomes node/offline topic topics accusation"},
 	{"metrics", "names bft store net api health node/peers node/mempool node"},
 	{"server", "text pace system access c2sp tiles bft batch coin seal aba ledger decision agree outcome handover attest store api proof fresh logstore beacons unseal transparency node/peers node/spelling node/attester node/mempool node/transfer node/outcomes node codec topic topics"},
-	{"member", "text names pace system access page bft coin ledger dkg replica store retry net api proof client home keygen health logstore beacons follow transparency node/mempool node/offline node metrics server"},
+	{"member", "text names pace system access page bft coin ledger dkg replica store retry net api proof client home keygen health logstore beacons follow transparency node/mempool node/offline node metrics server accusation"},
 	{".", "system bft batch seal decision agree outcome api client home fresh logstore node/mempool node member topic topics"},
 
 	// What looks at a cluster.
-	{"survey", "text names bft api client"},
+	{"survey", "text names bft api client health"},
 	{"top", "api survey"},
-	{"doctor", "text system badgerdir release access bft store net api client home"},
+	{"doctor", "text system badgerdir release access bft store net api client home health accusation"},
 
 	// Applications.
 	{"liar", ""}, // abad play lets people make a host lie
@@ -161,7 +162,7 @@ var apart = []room{
 	{"attack", "codec pace bft batch coin seal rbc aba acs ledger decision net wire logsync client home netem"},
 	{"bench", "text pace system access bft batch coin seal net api client netem chart topic"},
 	{"lab", "text pace freeport access bft batch coin aba decision api proof client app home survey examples/play generals netem attack bench topic"},
-	{"cmd/abad", "codec text names pace system freeport release access c2sp tiles bft batch coin seal ledger store api proof client home keygen logstore transparency node/offline node server member . survey top doctor examples/play sim sim/play sim/play/web sim/flp generals netem attack bench lab topic topic/sshkey"},
+	{"cmd/abad", "codec text names pace system freeport release access c2sp tiles bft batch coin seal ledger store api proof client home keygen logstore transparency node/offline node server member . survey top doctor examples/play sim sim/play sim/play/web sim/flp generals netem attack bench lab topic topic/sshkey health accusation"},
 }
 
 // pure packages have no goroutines, clock, randomness, logs or IO, and do not iterate

@@ -213,7 +213,7 @@ func (m *Machine) SentBVal(v bool) bool { return m.voted.Has(v) }
 // record stores a message in its slot, and reports whether it is news.
 func (m *Machine) record(s *Step, from bft.ID, msg Msg) (news bool, err error) {
 	if msg.Kind == Decide {
-		return m.recordDecide(from, msg.Values == One)
+		return m.recordDecide(from, msg)
 	}
 	r := m.round(msg.Round)
 	switch msg.Kind {
@@ -224,29 +224,35 @@ func (m *Machine) record(s *Step, from bft.ID, msg Msg) (news bool, err error) {
 		}
 		if msg.First {
 			if m.first[bit(!v)].Has(from) {
-				return true, ErrConflict // both came first
+				return true, conflict(Of(!v), msg) // both came first
 			}
 			m.first[bit(v)].Add(from)
 		}
 		return true, nil
 	case Aux:
-		return r.aux.record(from, msg.Values)
+		return r.aux.record(from, msg)
 	case Conf:
-		return r.conf.record(from, msg.Values)
+		return r.conf.record(from, msg)
 	case Share:
 		if m.cfg.Toss != nil {
 			return false, ErrNoCoin
 		}
 		step := m.coin(msg.Round).Handle(from, coin.Msg(msg.Share))
+		for _, f := range step.Faults {
+			if c, ok := errors.AsType[*bft.Conflict](f.Why); ok { // the coin does not know its round
+				c.First.Text, c.Second.Text = msg.quote().Text, msg.quote().Text
+			}
+		}
 		m.absorbCoin(s, msg.Round, step)
 		return !step.Stale, nil
 	}
 	return false, nil
 }
 
-func (m *Machine) recordDecide(from bft.ID, v bool) (news bool, err error) {
+func (m *Machine) recordDecide(from bft.ID, msg Msg) (news bool, err error) {
+	v := msg.Values == One
 	if m.decides[bit(!v)].Has(from) {
-		return false, ErrConflict
+		return false, conflict(Of(!v), msg)
 	}
 	return m.decides[bit(v)].Add(from), nil
 }

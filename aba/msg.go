@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 
+	"abad/bft"
 	"abad/internal/codec"
 )
 
@@ -121,4 +122,23 @@ func Decode(data []byte) (Msg, error) {
 		return Msg{}, fmt.Errorf("%w: %w", ErrMalformed, err)
 	}
 	return m, m.Check()
+}
+
+// conflict is the fault of a vote whose sender has cast the same one for other values.
+func conflict(before Set, second Msg) error {
+	first := second
+	first.Values = before
+	return &bft.Conflict{Why: ErrConflict, First: first.quote(), Second: second.quote()}
+}
+
+func (m Msg) quote() bft.Quote {
+	switch {
+	case m.Kind == Decide:
+		return bft.Quote{Text: fmt.Sprintf("%v(%v)", m.Kind, m.Values)}
+	case m.Kind == Share:
+		return bft.Quote{Text: fmt.Sprintf("%v(round %d)", m.Kind, m.Round), Data: m.Share}
+	case m.First:
+		return bft.Quote{Text: fmt.Sprintf("%v(round %d, %v, first)", m.Kind, m.Round, m.Values)}
+	}
+	return bft.Quote{Text: fmt.Sprintf("%v(round %d, %v)", m.Kind, m.Round, m.Values)}
 }

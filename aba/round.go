@@ -26,10 +26,11 @@ type round struct {
 type votes [Both + 1]bft.IDSet
 
 // record stores a vote. A second, different vote is a fault.
-func (v *votes) record(from bft.ID, set Set) (news bool, err error) {
+func (v *votes) record(from bft.ID, vote Msg) (news bool, err error) {
+	set := vote.Values
 	for other := Zero; other <= Both; other++ {
 		if other != set && v[other].Has(from) {
-			return false, ErrConflict
+			return false, conflict(other, vote)
 		}
 	}
 	return v[set].Add(from), nil

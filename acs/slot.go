@@ -96,6 +96,7 @@ func (sl *slot) absorbBroadcast(s *Step, step rbc.Step) {
 		}
 		return wrapped, true
 	}
+	bft.Locate(&step, "slot %d", sl.id)
 	for _, out := range bft.Absorb(s, step, wrap) {
 		switch out := out.(type) {
 		case rbc.Seen:
@@ -120,6 +121,7 @@ func (sl *slot) absorbAgreement(s *Step, step aba.Step) {
 	wrap := func(msg aba.Msg) (Msg, bool) {
 		return Msg{Slot: sl.id, ABA: msg}, !isReadyVote(msg)
 	}
+	bft.Locate(&step, "slot %d", sl.id)
 	for _, out := range bft.Absorb(s, step, wrap) {
 		s.Emit(Decided{Slot: sl.id, Accepted: out.Value})
 	}

@@ -60,6 +60,8 @@ type Status struct {
 	// Halted says why a running node does not vote, or why a follower does not copy. It is empty otherwise.
 	Halted    Halt       `json:"halted,omitempty"`
 	Integrity *Integrity `json:"integrity,omitempty"` // nil from releases that do not check their store
+	// AccusationTrouble says why the node cannot read or write a record of a peer's violation. It is empty otherwise.
+	AccusationTrouble string `json:"accusation_trouble,omitempty"`
 	// Topics is nil before protocol version 3.
 	Topics *TopicStatus `json:"topics,omitempty"`
 	// Signature is the node's own signature on its height after a linearizable read. It is set if the request has a nonce.
@@ -102,7 +104,7 @@ type Peer struct {
 	Certified uint64  `json:"certified"`
 	Addr      string  `json:"addr"`
 	RTT       float64 `json:"rtt_ms"`
-	Faults    uint64  `json:"faults"`          // number of messages from this peer that no correct node sends
+	Faults    uint64  `json:"faults"`          // number of messages from this peer that no correct node sends, until the operator clears them
 	Error     string  `json:"error,omitempty"` // why the link is down
 }
 

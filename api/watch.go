@@ -83,12 +83,26 @@ type Proposer struct {
 // Links has the links between all nodes, as each node sees its own.
 type Links struct {
 	Views []View `json:"views"` // in roster order
+	// Accusations has the nodes that the views accuse of violating the protocol.
+	Accusations []Accusation `json:"accusations,omitempty"`
+	// Spare is how many more nodes may fail, and negative if too many have. It is nil from older releases.
+	Spare *int `json:"spare,omitempty"`
+}
+
+// Accusation says which nodes report that another has violated the protocol. Either it is faulty or all of them are.
+// Votes are not signed, so this proves nothing to a third party.
+type Accusation struct {
+	Node   bft.ID   `json:"node"` // the accused
+	By     []bft.ID `json:"by"`
+	Faults uint64   `json:"faults"` // number of invalid messages that they report together
+	Text   string   `json:"text"`   // the same for people
 }
 
 // View has the links of one node. Nobody else has checked what it says.
 type View struct {
 	Node  bft.ID `json:"node"`
 	Error string `json:"error,omitempty"` // why the node did not answer; then Links is empty
+	Idle  bool   `json:"idle,omitempty"`  // the node says that it does not vote: it is halted, or has lost its store
 	Links []Link `json:"links"`           // in roster order; ignore the node's entry for itself
 }
 

@@ -50,6 +50,27 @@ type Envelope[Msg any] struct {
 type Fault struct {
 	Peer ID
 	Why  error
+	// Epoch and Instance say what the message was about, as far as that is known. Instance
+	// is for people, like "slot 2".
+	Epoch    uint64
+	Instance string
+}
+
+// Conflict is the Why of a fault that consists of two messages, of which a correct node
+// sends at most one. Messages are not signed, so it proves nothing to a third party.
+type Conflict struct {
+	Why           error // a sentinel error
+	First, Second Quote // in the order of their arrival
+}
+
+func (c *Conflict) Error() string { return c.Why.Error() }
+
+func (c *Conflict) Unwrap() error { return c.Why }
+
+// Quote is a message as it was received.
+type Quote struct {
+	Text string // its kind and small fields, like "AUX(round 0, 1)"
+	Data []byte // its hash, payload or share, if any; callers must not change it
 }
 
 // Step is what one call of a machine asks its driver to do.
@@ -80,6 +101,13 @@ func (s *Step[Msg, Out]) Emit(out Out) { s.Out = append(s.Out, out) }
 // Blame adds a fault.
 func (s *Step[Msg, Out]) Blame(peer ID, why error) {
 	s.Faults = append(s.Faults, Fault{Peer: peer, Why: why})
+}
+
+// Locate sets the Instance of the step's faults, by formatting what.
+func Locate[Msg, Out, T any](s *Step[Msg, Out], format string, what T) {
+	for i := range s.Faults {
+		s.Faults[i].Instance = fmt.Sprintf(format, what)
+	}
 }
 
 // Absorb merges the step of a child machine into its parent's step. It wraps the

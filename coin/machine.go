@@ -114,7 +114,7 @@ func (m *Machine) record(from bft.ID, msg Msg) (news bool, err error) {
 			continue
 		}
 		if !bytes.Equal(first.Sig, msg) {
-			return false, ErrConflict
+			return false, &bft.Conflict{Why: ErrConflict, First: bft.Quote{Text: "SHARE", Data: first.Sig}, Second: bft.Quote{Text: "SHARE", Data: msg}}
 		}
 		return false, nil
 	}

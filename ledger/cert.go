@@ -89,6 +89,10 @@ func (m *Machine) signed(s *Step, in Signed) error {
 	return nil
 }
 
+func (c Cert) quote() bft.Quote {
+	return bft.Quote{Text: "CERT", Data: slices.Concat(c.Block, c.Beacon)}
+}
+
 // recordCert stores a peer's first share, without verifying it.
 func (m *Machine) recordCert(s *Step, ep *epoch, from bft.ID, c Cert) {
 	if ep.cert.shares == nil {
@@ -96,7 +100,7 @@ func (m *Machine) recordCert(s *Step, ep *epoch, from bft.ID, c Cert) {
 	}
 	if !ep.cert.from.Add(from) {
 		if kept := ep.cert.shares[from]; !slices.Equal(kept.Block, c.Block) || !slices.Equal(kept.Beacon, c.Beacon) {
-			s.Blame(from, ErrConflict)
+			blame(s, from, ep.number, &bft.Conflict{Why: ErrConflict, First: kept.quote(), Second: c.quote()})
 		}
 		return
 	}
@@ -129,7 +133,7 @@ func (m *Machine) badShares(s *Step, in BadShares) {
 	ep.cert.combining = false
 	for _, id := range in.Peers {
 		if ep.cert.bad.Add(id) {
-			s.Blame(id, ErrBadShare)
+			blame(s, id, ep.number, ErrBadShare)
 		}
 	}
 	m.combine(s, ep)

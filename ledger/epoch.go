@@ -137,9 +137,17 @@ func (ep *epoch) call(e *Entry) (step acs.Step, err error) {
 	return ep.acs.Input(e.input())
 }
 
+// blame adds a fault in an epoch.
+func blame(s *Step, peer bft.ID, epoch uint64, why error) {
+	s.Faults = append(s.Faults, bft.Fault{Peer: peer, Why: why, Epoch: epoch})
+}
+
 // apply merges a step of an epoch's machine.
 func (m *Machine) apply(s *Step, ep *epoch, step acs.Step) {
 	wrap := func(msg acs.Msg) (Msg, bool) { return Msg{Epoch: ep.number, ACS: msg}, true }
+	for i := range step.Faults {
+		step.Faults[i].Epoch = ep.number
+	}
 	for _, out := range bft.Absorb(s, step, wrap) {
 		m.absorb(s, ep, out)
 	}
@@ -177,7 +185,7 @@ func (m *Machine) absorb(s *Step, ep *epoch, out acs.Out) {
 func (m *Machine) seen(s *Step, ep *epoch, out acs.Seen) {
 	header, err := DecodeHeader(out.Header)
 	if err != nil {
-		s.Blame(out.Slot, err)
+		blame(s, out.Slot, ep.number, err)
 		return
 	}
 	m.end.named(out.Slot, ep.number, header.Next)

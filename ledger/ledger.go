@@ -309,7 +309,7 @@ func (m *Machine) HandleSet(from bft.ID, set Set) Step {
 		return s
 	}
 	if set.Epoch > m.reach() {
-		s.Blame(from, fmt.Errorf("%w: %d with %d committed", ErrAhead, set.Epoch, m.height))
+		blame(&s, from, set.Epoch, fmt.Errorf("%w: %d with %d committed", ErrAhead, set.Epoch, m.height))
 		return s
 	}
 	if set.Epoch <= m.silent() && (set.Cert.IsZero() || m.isAhead(set.Epoch)) {

@@ -67,6 +67,17 @@ func (m Msg) Check() error {
 	return nil
 }
 
+func conflict(first, second Msg) error {
+	return &bft.Conflict{Why: ErrConflict, First: first.quote(), Second: second.quote()}
+}
+
+func (m Msg) quote() bft.Quote {
+	if m.Hash.IsZero() {
+		return bft.Quote{Text: m.Kind.String(), Data: m.Payload}
+	}
+	return bft.Quote{Text: m.Kind.String(), Data: m.Hash[:]}
+}
+
 // Encode returns the bytes of m on the wire.
 func (m Msg) Encode() []byte { return codec.Marshal(m) }
 

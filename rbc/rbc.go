@@ -186,15 +186,15 @@ func (m *Machine) record(s *Step, from bft.ID, msg Msg) (news bool, err error) {
 		return m.recordVal(s, from, msg.Payload)
 	case Echo:
 		if m.nothing.Has(from) {
-			return false, ErrConflict
+			return false, conflict(m.nothingOf(from), msg)
 		}
-		return m.echoes.add(from, msg.Hash)
+		return m.echoes.add(from, msg)
 	case Nothing:
 		return m.recordNothing(from)
 	case Pass:
 		return m.recordPass(from)
 	case Ready:
-		return m.readies.add(from, msg.Hash)
+		return m.readies.add(from, msg)
 	case Fetch:
 		return m.serve(s, from, msg.Hash), nil
 	case Found:
@@ -203,12 +203,20 @@ func (m *Machine) record(s *Step, from bft.ID, msg Msg) (news bool, err error) {
 	return false, nil
 }
 
+// nothingOf returns the message with which a node has given up.
+func (m *Machine) nothingOf(from bft.ID) Msg {
+	if from == m.proposer {
+		return Msg{Kind: Pass}
+	}
+	return Msg{Kind: Nothing}
+}
+
 func (m *Machine) recordNothing(from bft.ID) (news bool, err error) {
 	switch {
 	case from == m.proposer: // it counts as an echo of every hash
 		return false, ErrOwnNothing
 	case m.echoes.voted.Has(from):
-		return false, ErrConflict
+		return false, conflict(Msg{Kind: Echo, Hash: m.echoes.by(from)}, Msg{Kind: Nothing})
 	}
 	return m.nothing.Add(from), nil
 }
@@ -217,8 +225,10 @@ func (m *Machine) recordPass(from bft.ID) (news bool, err error) {
 	switch {
 	case from != m.proposer:
 		return false, ErrImpostor
-	case m.val != nil || m.echoes.voted.Has(from):
-		return false, ErrConflict
+	case m.val != nil:
+		return false, conflict(Msg{Kind: Val, Payload: m.val}, Msg{Kind: Pass})
+	case m.echoes.voted.Has(from):
+		return false, conflict(Msg{Kind: Echo, Hash: m.echoes.by(from)}, Msg{Kind: Pass})
 	}
 	return m.nothing.Add(from), nil
 }
@@ -228,12 +238,12 @@ func (m *Machine) recordVal(s *Step, from bft.ID, payload []byte) (news bool, er
 		return false, ErrImpostor
 	}
 	if m.nothing.Has(from) {
-		return false, ErrConflict
+		return false, conflict(Msg{Kind: Pass}, Msg{Kind: Val, Payload: payload})
 	}
 	h := bft.Sum(payload)
 	if m.val != nil {
 		if h != m.valHash {
-			return false, ErrConflict
+			return false, conflict(Msg{Kind: Val, Payload: m.val}, Msg{Kind: Val, Payload: payload})
 		}
 		return false, nil
 	}

@@ -16,10 +16,11 @@ type count struct {
 
 // add records a vote. Only a peer's first vote counts and is news. A later vote for
 // another hash is a conflict.
-func (t *tally) add(from bft.ID, h bft.Hash) (news bool, err error) {
+func (t *tally) add(from bft.ID, vote Msg) (news bool, err error) {
+	h := vote.Hash
 	if !t.voted.Add(from) {
 		if !t.of(h).Has(from) {
-			return false, ErrConflict
+			return false, conflict(Msg{Kind: vote.Kind, Hash: t.by(from)}, vote)
 		}
 		return false, nil
 	}
@@ -33,6 +34,16 @@ func (t *tally) add(from bft.ID, h bft.Hash) (news bool, err error) {
 	c.from.Add(from)
 	t.counts = append(t.counts, c)
 	return true, nil
+}
+
+// by returns the hash for which a node has voted.
+func (t *tally) by(from bft.ID) bft.Hash {
+	for i := range t.counts {
+		if t.counts[i].from.Has(from) {
+			return t.counts[i].hash
+		}
+	}
+	return bft.Hash{}
 }
 
 // of returns the nodes that voted for h.

@@ -21,7 +21,7 @@ func TestMinority(t *testing.T) {
 		var votes tally
 		var want bft.IDSet
 		for id, letter := range c.votes {
-			if _, err := votes.add(bft.ID(id), bft.Hash{byte(letter)}); err != nil {
+			if _, err := votes.add(bft.ID(id), Msg{Kind: Echo, Hash: bft.Hash{byte(letter)}}); err != nil {
 				t.Fatal(err)
 			}
 		}

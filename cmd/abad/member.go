@@ -54,7 +54,7 @@ func memberCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "member",
 		Usage:     "change a running cluster's membership, or rotate its key",
-		UsageText: "abad member list [OPTIONS]\nabad member add [OPTIONS] IDENTITY...\nabad member remove [OPTIONS] NODE...\nabad member replace [OPTIONS] NODE IDENTITY\nabad member rename [OPTIONS] NODE=NAME...\nabad member renew|rekey|abort [OPTIONS]",
+		UsageText: "abad member list [OPTIONS]\nabad member add [OPTIONS] IDENTITY...\nabad member remove [OPTIONS] NODE...\nabad member replace [OPTIONS] NODE IDENTITY\nabad member rename [OPTIONS] NODE=NAME...\nabad member renew|rekey|abort [OPTIONS]\nabad member accusations [OPTIONS]",
 		Description: "To approve a membership change, the operators of n-f members each run the same command on the home\n" +
 			"of their running node. Compare the fingerprint that it prints: it must be the same for everyone. The\n" +
 			"nodes then generate a new key together and switch to it without downtime. A new member runs abad\n" +
@@ -136,6 +136,7 @@ func memberCommand() *cli.Command {
 				Action: maxArgs(0, rekeyMember),
 			},
 			caCommand(),
+			accusationsCommand(),
 			{
 				Name: "abort", Usage: "withdraw this member's approval of a pending change", UsageText: "abad member abort --home DIR",
 				Description: "Deletes the pending membership change (" + home.ChangeFile + ") from this home. Other members withdraw\n" +

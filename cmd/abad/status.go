@@ -19,6 +19,7 @@ import (
 	"abad/api"
 	"abad/bft"
 	"abad/client"
+	"abad/internal/health"
 	"abad/internal/home"
 	"abad/internal/names"
 	"abad/internal/pace"
@@ -40,7 +41,7 @@ func statusCommand() *cli.Command {
 			"   certified  how many of them can be proved to a third party\n" +
 			"   open       blocks on which agreement is in progress\n" +
 			"   rtt        median round-trip time to the node's peers\n" +
-			"   faults     messages received that no correct node would send\n" +
+			"   faults     invalid messages that the other nodes say this node sent\n" +
 			"   sees       the node's peer connections: + up, - down, ? unknown\n\n" +
 			"Examples:\n   abad status\n   abad status --json --api http://127.0.0.1:7501\n" +
 			"   abad status --wait 30s && abad submit hello\n" +
@@ -80,7 +81,32 @@ func showStatus(c *cli.Context) error {
 	if c.Bool("json") {
 		return json.NewEncoder(c.App.Writer).Encode(status)
 	}
-	return printStatus(c.App.Writer, status)
+	if err := printStatus(c.App.Writer, status); err != nil || status.Node < 0 {
+		return err
+	}
+	ctx, cancel := context.WithTimeout(c.Context, linksPatience)
+	defer cancel()
+	links, _ := node.Links(ctx) // the node's own counts are in the table
+	return printAccused(c.App.Writer, status, links)
+}
+
+// linksPatience is how long the status of a node waits for what its peers say.
+const linksPatience = 2 * time.Second
+
+// printAccused says who accuses whom, if anybody does.
+func printAccused(out io.Writer, s api.Status, links api.Links) error {
+	if len(links.Accusations) == 0 && !slices.ContainsFunc(s.Peers, func(p api.Peer) bool { return p.Faults > 0 }) {
+		return nil
+	}
+	fmt.Fprintln(out)
+	for _, a := range links.Accusations {
+		fmt.Fprintf(out, "problem: %s\n", text.Printable(a.Text))
+	}
+	_, err := fmt.Fprintf(out, "note: %s\n", health.NoProof)
+	if q, invalid := bft.NewQuorum(s.Nodes); invalid == nil && links.Spare != nil && len(links.Accusations) > 0 {
+		_, err = fmt.Fprintln(out, health.SpareText(q, *links.Spare))
+	}
+	return err
 }
 
 // readyPoll is the pause between two requests while waiting for a node.
@@ -196,6 +222,9 @@ func printStatus(out io.Writer, s api.Status) error {
 	if t := s.Topics; t != nil && t.Trouble != "" {
 		fmt.Fprintf(w, "topics\tunavailable: %s\n", text.Printable(t.Trouble))
 	}
+	if s.AccusationTrouble != "" {
+		fmt.Fprintf(w, "accusations\t%s\n", text.Printable(s.AccusationTrouble))
+	}
 	if s.Skew != 0 {
 		off := time.Duration(s.Skew * float64(time.Second)).Round(time.Second)
 		which := "ahead of"
@@ -252,6 +281,8 @@ type clusterDocument struct {
 	Spare    int            `json:"spare"` // how many more nodes can fail
 	Problems []string       `json:"problems"`
 	Nodes    []nodeDocument `json:"nodes"`
+
+	Accusations []api.Accusation `json:"accusations,omitempty"`
 }
 
 type nodeDocument struct {
@@ -344,6 +375,9 @@ func printSurvey(out io.Writer, s survey.Survey) error {
 		return err
 	}
 	fmt.Fprintln(out)
+	if len(s.Accusations()) > 0 {
+		fmt.Fprintf(out, "note: %s\n", health.NoProof)
+	}
 	for _, p := range s.Problems() {
 		fmt.Fprintf(out, "problem: %s\n", p)
 	}
@@ -355,7 +389,7 @@ func printSurvey(out io.Writer, s survey.Survey) error {
 }
 
 func surveyDocument(s survey.Survey) clusterDocument {
-	d := clusterDocument{Verdict: s.Verdict(), Spare: s.Spare(), Problems: []string{}}
+	d := clusterDocument{Verdict: s.Verdict(), Spare: s.Spare(), Problems: []string{}, Accusations: s.Accusations()}
 	for _, p := range s.Problems() {
 		d.Problems = append(d.Problems, p.Text)
 	}

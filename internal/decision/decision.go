@@ -213,7 +213,7 @@ func (m *Machine) Handle(from bft.ID, msg Msg) Step {
 		return s
 	}
 	if len(msg.Cert) > 0 {
-		i.shares(msg.Endorse).record(&s, from, msg.Cert)
+		i.shares(msg.Endorse).record(&s, msg.Name, from, msg.Cert)
 		m.combine(&s, i)
 		return s
 	}

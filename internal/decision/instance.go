@@ -86,6 +86,7 @@ func (m *Machine) newInstance(name string) *instance {
 
 func (m *Machine) absorb(s *Step, i *instance, step aba.Step) {
 	wrap := func(msg aba.Msg) (Msg, bool) { return Msg{Name: i.name, ABA: msg}, true }
+	bft.Locate(&step, "decision %q", i.name)
 	for _, out := range bft.Absorb(s, step, wrap) {
 		if i.logged == aba.None {
 			s.Emit(Decided{Name: i.name, Value: out.Value, Endorse: m.inLog})
@@ -95,14 +96,15 @@ func (m *Machine) absorb(s *Step, i *instance, step aba.Step) {
 }
 
 // record keeps a peer's first share, without verifying it.
-func (t *tally) record(s *Step, from bft.ID, share []byte) {
+func (t *tally) record(s *Step, name string, from bft.ID, share []byte) {
 	if t.from.Add(from) {
 		t.shares = append(t.shares, coin.Share{From: from, Sig: share})
 		return
 	}
 	for _, kept := range t.shares {
 		if kept.From == from && !bytes.Equal(kept.Sig, share) {
-			s.Blame(from, ErrConflict)
+			why := &bft.Conflict{Why: ErrConflict, First: bft.Quote{Text: "CERT", Data: kept.Sig}, Second: bft.Quote{Text: "CERT", Data: share}}
+			s.Faults = append(s.Faults, bft.Fault{Peer: from, Why: why, Instance: fmt.Sprintf("decision %q", name)})
 		}
 	}
 }

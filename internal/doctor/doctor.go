@@ -63,6 +63,7 @@ func Examine(ctx context.Context, p Patient) Report {
 	e.ports()
 	e.store()
 	e.peers(ctx)
+	e.accusations(ctx)
 	return e.machine()
 }
 

@@ -157,8 +157,6 @@ func (e *examination) links() {
 			e.warn("peers", e.wayTo(p.Node), "no connection to %s at %s: %q", who, p.Addr, p.Error)
 		case !p.Up:
 			e.warn("peers", e.wayTo(p.Node), "no connection to %s at %s", who, p.Addr)
-		case p.Faults > 0:
-			e.warn("peers", "contact its operator; the messages are in this node's log", "%s sent %d messages that violate the protocol", who, p.Faults)
 		default:
 			e.ok("peers", "%s at %s: %s, height %d, %.1f ms", who, p.Addr, net.WireFormat, p.Height, p.RTT)
 		}

@@ -65,6 +65,8 @@ const (
 	CoinKeyFile = "coin.key"
 	DataDir     = "data"
 	FirstFile   = "first-start" // exists only until the first start
+
+	AccusationsDir = "accusations" // not in DataDir, because it must outlast the store
 )
 
 // Limits for the files that Load reads, in case of a wrong path. 256 nodes with the
@@ -346,3 +348,6 @@ func Nearest(given string, names []string) string {
 	}
 	return best
 }
+
+// Accusations returns the directory with the records of what peers did wrong.
+func (h *Home) Accusations() string { return filepath.Join(h.Dir, AccusationsDir) }

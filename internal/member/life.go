@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"abad/coin"
+	"abad/internal/accusation"
 	"abad/internal/home"
 	"abad/internal/node"
 	"abad/internal/pace"
@@ -33,8 +34,9 @@ type Options struct {
 	Version, Revision string        // of the program, for the metrics
 	Patience          time.Duration // for the last founders; 0: [keygen.DefaultPatience]
 
-	socket *socket      // of the API, if it stays open between eras
-	torn   func() error // for tests, see [store.Options].BeforeWrite
+	socket      *socket          // of the API, if it stays open between eras
+	accusations *accusation.Book // of the node before, if there was one in this process
+	torn        func() error     // for tests, see [store.Options].BeforeWrite
 }
 
 // logger returns the log of a home, and its level.
@@ -251,6 +253,7 @@ func (l *life) runNode(ctx context.Context) (_ news, err error) {
 			return news{}, err
 		}
 	}
+	l.options.accusations = l.node.options.accusations
 	l.beside = newTask(ctx)
 	if l.opened != nil {
 		l.opened(l.beside.ctx, l.node)

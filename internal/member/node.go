@@ -11,6 +11,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"abad/bft"
+	"abad/internal/accusation"
 	"abad/internal/home"
 	"abad/internal/logstore"
 	"abad/internal/metrics"
@@ -71,6 +72,9 @@ func Open(dir string, o Options) (*Node, error) {
 }
 
 func newNode(h *home.Home, o Options) *Node {
+	if o.accusations == nil {
+		o.accusations = accusation.Open(h.Accusations())
+	}
 	n := &Node{Home: h, quorum: h.Roster.Quorum(), options: o, replacing: newReplacement(h.Data())}
 	n.log, n.level = o.logger(h.Config)
 	return n
@@ -82,6 +86,7 @@ func (n *Node) open(served server.Config) (err error) {
 	conf := nodeConfig(h)
 	conf.Log, conf.Wrap, conf.Observers = conf.Names.Logger(n.log), o.Wrap, meters.Observers()
 	conf.BeforeWrite(o.torn)
+	conf.Accusations = o.accusations
 	conf.Issuers = issuers(h.Dir, h.Roster, h.Issuer(), n.quorum.Wait()-1, n.log)
 	if n.Node, err = node.New(conf); err != nil {
 		return err

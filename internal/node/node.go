@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"abad/bft"
+	"abad/internal/accusation"
 	"abad/internal/beacons"
 	"abad/internal/decision"
 	"abad/internal/dkg"
@@ -85,6 +86,9 @@ func New(conf Config) (*Node, error) {
 	}
 	if conf.Log == nil {
 		conf.Log = slog.New(slog.DiscardHandler)
+	}
+	if conf.Accusations == nil {
+		conf.Accusations = accusation.Open("")
 	}
 	quorum, err := conf.validate()
 	if err != nil {
@@ -177,6 +181,7 @@ func (n *Node) Run(ctx context.Context) error {
 	})
 	serving.Go(func() { _ = n.store.Run(ctx) }) // see watchDisk
 	serving.Go(func() { n.repairer.Run(ctx) })
+	serving.Go(func() { n.config.Accusations.Run(ctx, n.config.Log) })
 	serving.Go(func() { n.Index(ctx) })
 	serving.Go(func() { n.Anchor(ctx) })
 	serving.Go(func() { n.transfer.Run(ctx) })

@@ -71,6 +71,7 @@ func (n *Node) baseStatus() Status {
 	s := health.New(n.quorum, n.config.Cluster, n.config.Ended, n.config.Rules)
 	s.Node, s.Started, s.MaxValue = n.config.Self, n.head.Created(), n.config.Limits.MaxValue
 	s.SetNames(n.config.Names)
+	s.AccusationTrouble = n.config.Accusations.Trouble()
 	s.Values, s.Coins = counts.Values, counts.Coins
 	stats := n.peers.Stats()
 	s.Since = make([]time.Time, n.quorum.All())
@@ -79,7 +80,7 @@ func (n *Node) baseStatus() Status {
 		s.Since[id] = p.Since
 		s.Peers = append(s.Peers, api.Peer{
 			Node: id, Name: n.config.Names.Of(id), Addr: n.config.Peers[id].Addr, Up: p.Up, RTT: milliseconds(p.RTT), Error: p.LastError,
-			Height: position.Committed, Certified: position.Certified, Faults: d.peers.Faults.Count(id),
+			Height: position.Committed, Certified: position.Certified, Faults: d.peers.Faults.Accused(id),
 		})
 	}
 	return s

@@ -45,6 +45,11 @@ func (n *Node) wire() (err error) {
 		return err
 	}
 	n.Reports, n.frontiers = peers.NewReports(n.peers), fresh.NewPoll[replica.Frontier](n.quorum.All())
+	n.peers.Faults.Keep(c.Accusations, c.Names)
+	n.Reports.Names, n.Reports.Votes = c.Names, func(ctx context.Context) bool {
+		h, err := n.serveHoldings(ctx, c.Self, peers.Nothing{})
+		return h.Votes || err != nil
+	}
 	n.Reader = logstore.NewReader(logstore.ReaderConfig{
 		Store: n.store, Dir: c.Dir, Log: c.Log, Keys: n.keys, Links: c.Links,
 		Height: n.head.Height, Certified: n.head.Certified, Wait: n.head.Wait, Want: n.head.Want,

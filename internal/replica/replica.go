@@ -557,6 +557,7 @@ func (r *Replica) ReplayVote(now time.Time, e decision.Entry) error {
 func (r *Replica) Resume(now time.Time) error {
 	r.absorb(now, ledger.Step{})
 	r.ready.Outcomes = nil // the store has them already
+	r.ready.Faults = nil   // they were reported, and may have been cleared since
 	if height := r.log.Height(); height > max(r.log.CertifiedHeight(), r.begin) {
 		r.sign(Sign{height, r.log.Hash()}) // its certificate also proves the earlier blocks
 	}

@@ -7,13 +7,13 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
-	"strconv"
 	"strings"
 	"syscall"
 
 	"abad/api"
 	"abad/bft"
 	"abad/client"
+	"abad/internal/health"
 	"abad/internal/text"
 )
 
@@ -241,25 +241,54 @@ func (s *Survey) missing() (list []Problem) {
 	return list[s.nameless():]
 }
 
-// liars finds nodes that sent messages which no correct node sends. If at most f nodes
-// report this, they may all be lying.
-func (s *Survey) liars() (list []Problem) {
-	for n := range s.Nodes() {
-		var by []int
-		var count uint64
-		faulty := 0
-		for _, a := range s.Answers {
-			if p, ok := peer(a.Status, n); a.Err == nil && ok && p.Faults > 0 {
-				by, count, faulty = append(by, a.Node), count+p.Faults, a.Status.Faulty
+// Accusations lists who accuses whom. Only nodes in the cluster and era of most answers count, because elsewhere
+// the numbers are those of other members.
+func (s *Survey) Accusations() []api.Accusation {
+	type membership struct {
+		cluster bft.Hash
+		era     uint64
+		nodes   int
+	}
+	of := func(st api.Status) membership { return membership{st.Cluster, st.Era, st.Nodes} }
+	var usual membership
+	votes := map[membership]int{}
+	for _, a := range s.Answers {
+		if m := of(a.Status); a.Err == nil {
+			if votes[m]++; votes[m] > votes[usual] {
+				usual = m
 			}
 		}
-		switch {
-		case len(by) == 0:
-		case len(by) > faulty:
-			list = append(list, Problem{nodes(n), fmt.Sprintf("%s violated the protocol: %s counted %d invalid messages", s.Label(n), s.nodeList(by), count)})
-		default:
-			list = append(list, Problem{append(nodes(n), by...), fmt.Sprintf("%s violated the protocol, or is falsely accused: %s counted %d invalid messages", s.Label(n), s.nodeList(by), count)})
+	}
+	q, err := bft.NewQuorum(s.Nodes())
+	if err != nil {
+		return nil
+	}
+	seen := make(health.Sightings, q.All())
+	for _, a := range s.Answers {
+		if a.Err != nil || of(a.Status) != usual || !q.Valid(bft.ID(a.Node)) {
+			continue
 		}
+		if seen[a.Node] == nil {
+			seen[a.Node] = make([]uint64, q.All())
+		}
+		for _, p := range a.Status.Peers {
+			if q.Valid(p.Node) {
+				seen[a.Node][p.Node] = max(seen[a.Node][p.Node], p.Faults)
+			}
+		}
+	}
+	return seen.Accusations(q, s.Names)
+}
+
+// liars lists the accusations. Which of their nodes count as failed is for [Survey.Spare] to say.
+func (s *Survey) liars() (list []Problem) {
+	for _, a := range s.Accusations() {
+		p := Problem{nodes(int(a.Node)), a.Text}
+		for _, by := range a.By {
+			p.Nodes = append(p.Nodes, int(by))
+		}
+		slices.Sort(p.Nodes)
+		list = append(list, p)
 	}
 	return list
 }
@@ -282,6 +311,9 @@ func (s *Survey) unwell(st api.Status) (list []Problem) {
 	}
 	if t := st.Topics; t != nil && t.Trouble != "" && st.Ready { // it still votes, so it is not one of the f
 		list = append(list, Problem{nil, fmt.Sprintf("%s has no topics: %s", s.Label(int(st.Node)), t.Trouble)})
+	}
+	if st.AccusationTrouble != "" {
+		list = append(list, Problem{nil, fmt.Sprintf("%s reports: %s", s.Label(int(st.Node)), st.AccusationTrouble)})
 	}
 	if st.Height > st.Certified+MaxUncertified {
 		say("has %d blocks without a certificate", st.Height-st.Certified)
@@ -340,26 +372,27 @@ func (s *Survey) Nodes() int {
 	return 0
 }
 
-// Bad counts the nodes with a problem of their own. Each of them is one of the f that
-// can fail. A missing link does not count, because either end may be the cause.
-func (s *Survey) Bad() int {
-	bad := map[int]bool{}
-	for _, p := range s.Problems() {
-		if len(p.Nodes) == 1 {
-			bad[p.Nodes[0]] = true
-		}
-	}
-	return len(bad) + s.nameless()
-}
-
 // Spare returns how many more nodes can fail before the cluster stops. It is negative
-// if too many have failed already.
+// if too many have failed already. A node has failed if it has a problem of its own. A
+// missing link does not count, because either end may be the cause.
 func (s *Survey) Spare() int {
 	q, err := bft.NewQuorum(s.Nodes())
 	if err != nil {
 		return 0
 	}
-	return q.Faulty() - s.Bad()
+	var failed bft.IDSet
+	for _, p := range s.Problems() {
+		if len(p.Nodes) == 1 && p.Nodes[0] < bft.MaxNodes {
+			failed.Add(bft.ID(p.Nodes[0]))
+		}
+	}
+	accusations, nameless := s.Accusations(), s.nameless()
+	for _, a := range accusations { // it may be one of the nameless, and must not count twice
+		if nameless > 0 && !slices.ContainsFunc(s.Answers, func(b Answer) bool { return b.Node == int(a.Node) }) && failed.Add(a.Node) {
+			nameless--
+		}
+	}
+	return health.Spare(q, failed, accusations) - nameless
 }
 
 func peer(s api.Status, node int) (api.Peer, bool) {
@@ -380,16 +413,4 @@ func linked(s api.Status) int {
 		}
 	}
 	return up
-}
-
-// nodeList returns a text like "node 0", "nodes 0, 2" or "alice, node 2".
-func (s *Survey) nodeList(list []int) string {
-	var numbers, labels []string
-	for _, n := range list {
-		numbers, labels = append(numbers, strconv.Itoa(n)), append(labels, s.Label(n))
-	}
-	if len(list) == 1 || s.Names.Any() {
-		return strings.Join(labels, ", ")
-	}
-	return "nodes " + strings.Join(numbers, ", ")
 }

@@ -93,7 +93,27 @@ func TestProblems(t *testing.T) {
 		}, "node 3 violated the protocol: nodes 0, 2 counted 10 invalid messages", 1, "degraded, 1 problem: no further node may fail"},
 		{"liar seen by f", func(s *Survey) {
 			s.setPeer(0, 3, func(p *api.Peer) { p.Faults = 5 })
-		}, "node 3 violated the protocol, or is falsely accused: node 0 counted 5 invalid messages", 1, "degraded, 1 problem: 1 more node may fail"},
+		}, "node 3 violated the protocol, or is falsely accused: node 0 counted 5 invalid messages", 1, "degraded, 1 problem: no further node may fail"},
+		{"one accuses all", func(s *Survey) {
+			for accused := 1; accused < 4; accused++ {
+				s.setPeer(0, accused, func(p *api.Peer) { p.Faults = 5 })
+			}
+		}, "node 1 violated the protocol, or is falsely accused", 3, "degraded, 3 problems: no further node may fail"},
+		{"the accused is stopped", func(s *Survey) {
+			s.setPeer(0, 3, func(p *api.Peer) { p.Faults = 5 })
+			s.silence(3)
+		}, "node 3 does not answer", 2, "degraded, 2 problems: no further node may fail"},
+		{"an accusation, and a third node is down", func(s *Survey) {
+			s.setPeer(0, 1, func(p *api.Peer) { p.Faults = 5 })
+			s.silence(3)
+		}, "node 3 does not answer", 2, "broken, 2 problems: 2 of 4 nodes are unhealthy, and the cluster tolerates 1"},
+		{"an accusation with the numbers of another era", func(s *Survey) {
+			s.setPeer(2, 1, func(p *api.Peer) { p.Faults = 5 })
+			s.Answers[2].Status.Era++
+		}, "node 2 is in era", 1, "degraded, 1 problem: no further node may fail"},
+		{"a damaged accusation", func(s *Survey) {
+			s.Answers[2].Status.AccusationTrouble = "it is damaged"
+		}, "node 2 reports: it is damaged", 1, "degraded, 1 problem: 1 more node may fail"},
 		{"not asked and gone", func(s *Survey) {
 			s.silence(3)
 			s.Answers, s.Hashes = s.Answers[:3], s.Hashes[:3]

@@ -11,6 +11,7 @@ import (
 
 	"abad/api"
 	"abad/bft"
+	"abad/internal/health"
 	"abad/internal/text"
 )
 
@@ -22,8 +23,16 @@ type Row struct {
 // Rows returns the rows in the order of the targets.
 func (s *Survey) Rows() []Row {
 	var rows []Row
+	faults := map[int]uint64{}
+	for _, a := range s.Accusations() {
+		faults[int(a.Node)] = a.Faults
+	}
 	for _, a := range s.Answers {
-		rows = append(rows, s.row(a))
+		r := s.row(a)
+		if a.Err == nil || faults[a.Node] > 0 {
+			r.Faults = fmt.Sprint(faults[a.Node])
+		}
+		rows = append(rows, r)
 	}
 	return rows
 }
@@ -51,11 +60,6 @@ func (s *Survey) row(a Answer) Row {
 	if rtt, ok := medianRTT(st); ok {
 		r.RTT = Milliseconds(rtt)
 	}
-	var faults uint64
-	for _, p := range st.Peers {
-		faults += p.Faults
-	}
-	r.Faults = fmt.Sprint(faults)
 	return r
 }
 
@@ -160,14 +164,8 @@ func (s *Survey) Verdict() string {
 	case barred > 0:
 		text = "partly unknown: " + s.whyBarred(n)
 	}
-	switch spare := s.Spare(); {
-	case spare < 0:
-		return text + fmt.Sprintf(": %d of %d nodes are unhealthy, and the cluster tolerates %d", s.Bad(), n, spare+s.Bad())
-	case spare == 0:
-		return text + ": no further node may fail"
-	default:
-		return text + fmt.Sprintf(": %d more %s may fail", spare, plural("node", spare))
-	}
+	q, _ := bft.NewQuorum(n) // the answer was plausible
+	return text + ": " + health.SpareText(q, s.Spare())
 }
 
 // whyBarred says how many of n nodes refuse this client, and how many it refuses.

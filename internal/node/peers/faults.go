@@ -1,7 +1,9 @@
 package peers
 
 import (
+	"encoding/hex"
 	"errors"
+	"fmt"
 	"log/slog"
 	"maps"
 	"sync"
@@ -12,12 +14,15 @@ import (
 	"abad/batch"
 	"abad/bft"
 	"abad/coin"
+	"abad/internal/accusation"
 	"abad/internal/attest"
 	"abad/internal/codec"
 	"abad/internal/decision"
+	"abad/internal/names"
 	"abad/internal/pace"
 	"abad/internal/repair"
 	"abad/ledger"
+	"abad/net"
 	"abad/rbc"
 )
 
@@ -25,19 +30,24 @@ import (
 // not fill the disk.
 const faultLogPause = time.Minute
 
-// Faults counts what peers did wrong.
+// Faults counts what peers did wrong, and enters it in the book of accusations.
 type Faults struct {
 	log   *slog.Logger
 	lines pace.Throttle[bft.ID]
+
+	book    *accusation.Book
+	self    bft.ID
+	members []accusation.Record // what all records about a member have in common
 
 	mu     sync.Mutex
 	counts []uint64
 	byKind []map[FaultKind]uint64
 }
 
-func newFaults(nodes int, log *slog.Logger) *Faults {
-	f := &Faults{log: log, counts: make([]uint64, nodes), lines: pace.Throttle[bft.ID]{Period: faultLogPause}}
-	for range nodes {
+func newFaults(c net.Config) *Faults {
+	f := &Faults{log: c.Log, book: accusation.Open(""), self: c.Self, counts: make([]uint64, len(c.Peers)), lines: pace.Throttle[bft.ID]{Period: faultLogPause}}
+	for id, p := range c.Peers {
+		f.members = append(f.members, accusation.Record{Key: hex.EncodeToString(p.Key), Node: bft.ID(id), Era: c.Ended.Era()})
 		kinds := make(map[FaultKind]uint64, len(faultKinds))
 		for _, k := range faultKinds {
 			kinds[k.kind] = 0
@@ -47,6 +57,15 @@ func newFaults(nodes int, log *slog.Logger) *Faults {
 	return f
 }
 
+// Keep sets the book, and the names for its records. It must be called before the first fault.
+func (f *Faults) Keep(book *accusation.Book, members names.List) {
+	f.book = book
+	for id := range f.members {
+		f.members[id].Name = members.Of(bft.ID(id))
+	}
+}
+
+// Record never waits for the disk.
 func (f *Faults) Record(fault bft.Fault) {
 	kind := kindOf(fault)
 	f.mu.Lock()
@@ -54,8 +73,16 @@ func (f *Faults) Record(fault bft.Fault) {
 	f.byKind[fault.Peer][kind]++
 	count := f.counts[fault.Peer]
 	f.mu.Unlock()
+	r := f.members[fault.Peer]
+	r.Kind, r.Why, r.Time, r.Epoch, r.Instance = string(kind), fmt.Sprint(fault.Why), time.Now().UTC(), fault.Epoch, fault.Instance
+	if c, ok := errors.AsType[*bft.Conflict](fault.Why); ok {
+		r.Messages = []accusation.Message{accusation.Message(c.First), accusation.Message(c.Second)}
+	}
+	if fault.Peer != f.self {
+		f.book.Add(r)
+	}
 	if due, _ := f.lines.Allow(fault.Peer, time.Now()); due {
-		f.log.Warn("peer misbehaves", "peer", fault.Peer, "err", fault.Why, "count", count)
+		f.log.Warn("peer misbehaves", "peer", fault.Peer, "err", fault.Why, "count", count, "place", r.Place())
 	}
 }
 
@@ -70,6 +97,10 @@ func (f *Faults) Kinds() []map[FaultKind]uint64 {
 	return list
 }
 
+// Accused returns the count of a peer that lasts until the operator clears it, see [accusation.Book.Count].
+func (f *Faults) Accused(id bft.ID) uint64 { return f.book.Count(f.members[id].Key) }
+
+// Count returns that since the node was opened. It never falls.
 func (f *Faults) Count(id bft.ID) uint64 {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -81,11 +112,11 @@ type FaultKind string
 
 // The kinds, the worst first.
 const (
-	FaultConflict  FaultKind = "conflict"  // two contradicting messages: the peer lies or has lost its store
-	FaultBadShare  FaultKind = "bad_share" // an invalid signature share
-	FaultForged    FaultKind = "forged"    // a message in another node's name, or bytes that do not match their hash
-	FaultMalformed FaultKind = "malformed" // cannot be decoded, or makes no sense
-	FaultAhead     FaultKind = "ahead"     // an epoch that the peer cannot have reached yet
+	FaultConflict  FaultKind = accusation.Conflict // two contradicting messages: the peer lies or has lost its store
+	FaultBadShare  FaultKind = "bad_share"         // an invalid signature share
+	FaultForged    FaultKind = "forged"            // a message in another node's name, or bytes that do not match their hash
+	FaultMalformed FaultKind = "malformed"         // cannot be decoded, or makes no sense
+	FaultAhead     FaultKind = "ahead"             // an epoch that the peer cannot have reached yet
 	FaultOther     FaultKind = "other"
 )
 

@@ -35,7 +35,7 @@ func New(c net.Config) (p Peers, err error) {
 	if p.Quorum, err = bft.NewQuorum(len(c.Peers)); err != nil {
 		return p, err
 	}
-	p.Self, p.Faults, p.handlers = c.Self, newFaults(len(c.Peers), c.Log), map[byte]handler{}
+	p.Self, p.Faults, p.handlers = c.Self, newFaults(c), map[byte]handler{}
 	if c.RequestCost = p.Cost; c.OnRequest == nil {
 		c.OnRequest = p.Answer
 	}

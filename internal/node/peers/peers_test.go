@@ -47,7 +47,7 @@ func TestFaultKinds(t *testing.T) {
 
 // The kinds of a peer add up to its count. Kinds that did not occur are included as zeros.
 func TestFaultsByKind(t *testing.T) {
-	f := newFaults(2, slog.New(slog.DiscardHandler))
+	f := newFaults(net.Config{Peers: make([]net.Peer, 2), Log: slog.New(slog.DiscardHandler)})
 	for _, why := range []error{rbc.ErrConflict, ErrKind, ErrKind} {
 		f.Record(bft.Fault{Peer: 1, Why: why})
 	}

@@ -10,6 +10,8 @@ import (
 
 	"abad/api"
 	"abad/bft"
+	"abad/internal/health"
+	"abad/internal/names"
 )
 
 const (
@@ -41,6 +43,9 @@ type linkView struct {
 type Reports struct {
 	// Withhold reports whether the wanted change must not be told yet. It must be set before the transport runs.
 	Withhold func() bool
+	// Votes reports whether this node votes, and Names are those of the members. They too are set before.
+	Votes func(context.Context) bool
+	Names names.List
 
 	peers Peers
 	wants atomic.Pointer[[]byte]
@@ -48,11 +53,14 @@ type Reports struct {
 	turn    chan struct{} // capacity 1: held while somebody asks the peers
 	updated time.Time
 	list    []linkView // their last answers
+
+	idle idleNodes
 }
 
 // NewReports serves [AskLinks].
 func NewReports(p Peers) *Reports {
-	r := &Reports{Withhold: func() bool { return false }, peers: p, turn: make(chan struct{}, 1)}
+	r := &Reports{Withhold: func() bool { return false }, Votes: func(context.Context) bool { return true }, peers: p, turn: make(chan struct{}, 1)}
+	r.idle.turn = make(chan struct{}, 1)
 	AskLinks.Serve(p, func(context.Context, bft.ID, Nothing) (report, error) { return report{r.ownLinks(), r.Wanted()}, nil })
 	return r
 }
@@ -78,12 +86,15 @@ func (r *Reports) Wants(ctx context.Context) ([][]byte, error) {
 	return wants, err
 }
 
-// Links returns what each node says about its links.
+// Links returns what each node says about its links, and what follows from that.
 func (r *Reports) Links(ctx context.Context) (api.Links, error) {
+	asked := make(chan bft.IDSet)
+	go func() { asked <- r.recentlyIdle(ctx) }()
 	views, err := r.recentViews(ctx)
 	all := api.Links{Views: make([]api.View, len(views))}
+	idle := <-asked
 	for i, v := range views {
-		view := api.View{Node: v.Node, Links: make([]api.Link, len(v.Links))}
+		view := api.View{Node: v.Node, Idle: idle.Has(v.Node), Links: make([]api.Link, len(v.Links))}
 		if v.Err != nil {
 			view.Error = v.Err.Error()
 		}
@@ -92,6 +103,7 @@ func (r *Reports) Links(ctx context.Context) (api.Links, error) {
 		}
 		all.Views[i] = view
 	}
+	health.Judge(&all, r.peers.Quorum, r.peers.Self, r.Names)
 	return all, err
 }
 
@@ -140,7 +152,7 @@ func (r *Reports) askForLinks(ctx context.Context) ([]linkView, error) {
 func (r *Reports) ownLinks() []Link {
 	links := make([]Link, r.peers.Quorum.All())
 	for i, p := range r.peers.Stats().Peers {
-		links[i] = Link{Up: p.Up, Micros: uint32(min(p.RTT.Microseconds(), math.MaxUint32)), Faults: r.peers.Faults.Count(bft.ID(i))}
+		links[i] = Link{Up: p.Up, Micros: uint32(min(p.RTT.Microseconds(), math.MaxUint32)), Faults: r.peers.Faults.Accused(bft.ID(i))}
 	}
 	return links
 }

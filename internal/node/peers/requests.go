@@ -72,7 +72,7 @@ var (
 	// [Reports] sends and serves this.
 	AskLinks = Request[Nothing, report]{wire.AskLinks, maxReport, 0, ""}
 
-	// Package node serves these. Package offline sends AskHoldings, keygen AskKey, and node the others. The frontier is nil
+	// Package node serves these. Packages offline and peers send AskHoldings, keygen AskKey, and node the others. The frontier is nil
 	// while the peer is not sure of its past.
 	AskTip      = Request[TipRequest, TipAnswer]{wire.AskTip, logsync.OfferBytes, 0, "request for the last block: "}
 	AskFrontier = Request[Nothing, *replica.Frontier]{wire.AskFrontier, maxFrontier, 0, ""}

@@ -34,7 +34,7 @@ async function look() {
     known.status = await get("/v1/status");
     Object.assign(known, nodes.look(known.status, known.links));
     submit.look(known.status);
-    health.answered(known.status, nodes.verdict(known.status, known.wrong));
+    health.answered(known.status, nodes.verdict(known.status, known.wrong, known.links));
   } catch (error) {
     health.failed(error);
     if (error instanceof Refused && error.status === 401) askToken();

@@ -20,6 +20,12 @@ function place(id, all) {
   return { x: centre.x + radius * Math.cos(angle), y: centre.y + radius * Math.sin(angle) };
 }
 
+// inside moves the middle of a label so that the picture does not cut it off.
+function inside(x, label) {
+  const half = label.length * 4;
+  return Math.min(Math.max(x, half), 2 * centre.x - half);
+}
+
 // draw shows a step of an epoch; without an epoch only the nodes. wrong has a word for
 // each node that is down or lies, cut the pairs without a link, heard what a liar told.
 export function draw(picture, { all, self, names, epoch, step, thresholds, block, wrong, cut, heard, moves }) {
@@ -99,7 +105,7 @@ function node({ id, name, all, self, size, slot, step, enough, word, absent, tol
     slot ? ring("track", everybody) : "", ...(slot && step > 0 ? rings : []),
     svg("circle", { class: "disc", cx: at.x, cy: at.y, r }),
     size > 0.4 ? svg("text", { class: "number", x: at.x, y: at.y + 6 * size, "font-size": 18 * size }, String(id)) : "",
-    size > 0.7 && label ? svg("text", { class: "small label", x: at.x, y: at.y + around + 18 }, label) : "");
+    size > 0.7 && label ? svg("text", { class: "small label", x: inside(at.x, label), y: at.y + around + 18 }, label) : "");
   const fill = () => {
     for (const r of rings) r.classList.add("in");
     if (step > 0 && heard.length >= enough) group.classList.add("enough");
