@@ -20,7 +20,7 @@ func TestAConflictQuotesBothMessages(t *testing.T) {
 		return Msg{ABA: aba.Msg{Kind: k, Round: round, Values: v}}
 	}
 	share := func(b byte) Msg {
-		return Msg{ABA: aba.Msg{Kind: aba.Share, Round: 5, Share: bytes.Repeat([]byte{b}, coin.SignatureSize)}}
+		return Msg{ABA: aba.Msg{Kind: aba.Share, Round: 7, Share: bytes.Repeat([]byte{b}, coin.SignatureSize)}}
 	}
 	pass, nothing := Msg{RBC: rbc.Msg{Kind: rbc.Pass}}, Msg{RBC: rbc.Msg{Kind: rbc.Nothing}}
 	type quoted struct {
@@ -41,10 +41,10 @@ func TestAConflictQuotesBothMessages(t *testing.T) {
 		{3, [2]quoted{{vote(aba.Aux, 1, aba.Zero), "AUX(round 1, {0}) "}, {vote(aba.Aux, 1, aba.One), "AUX(round 1, {1}) "}}},
 		{3, [2]quoted{{vote(aba.Conf, 3, aba.Both), "CONF(round 3, {0,1}) "}, {vote(aba.Conf, 3, aba.One), "CONF(round 3, {1}) "}}},
 		{3, [2]quoted{{vote(aba.Decide, 0, aba.Zero), "DECIDE({0}) "}, {vote(aba.Decide, 0, aba.One), "DECIDE({1}) "}}},
-		{3, [2]quoted{{share(1), "SHARE(round 5) 01"}, {share(2), "SHARE(round 5) 02"}}},
+		{3, [2]quoted{{share(1), "SHARE(round 7) 01"}, {share(2), "SHARE(round 7) 02"}}},
 	} {
 		for _, pair := range [][2]quoted{test.pair, {test.pair[1], test.pair[0]}} {
-			m := New(Config{Quorum: q, Signer: cointest.Signers(4, q.Amplify(), 1)[0], CoinName: func(bft.ID, uint32) []byte { return []byte("coin") }})
+			m := New(Config{Quorum: q, Rules: bft.NewestRules, Signer: cointest.Signers(4, q.Amplify(), 1)[0], CoinName: func(bft.ID, uint32) []byte { return []byte("coin") }})
 			pair[0].msg.Slot, pair[1].msg.Slot = 2, 2
 			faults := append(m.Handle(test.from, pair[0].msg).Faults, m.Handle(test.from, pair[1].msg).Faults...)
 			var c *bft.Conflict

@@ -178,6 +178,7 @@ func TestHostileTexts(t *testing.T) {
 
 		"verify --key FILE --proof FILE", "verify --key KEY --proof NOWHERE", "sim explain NOWHERE", "sim replay NOWHERE", "sim play EVIL", "doctor --home BAD",
 		"start --home BAD", "inspect --home BAD", "recover --home BAD", "restore --home BAD FILE", "rekey --home BAD", "member renew --home BAD",
+		"member accusations --home BAD", "member accusations --home HOME --clear EVIL",
 		"member rename --home HOME EVIL", "member remove --home HOME EVIL", "identity --home UNMADE --address a:1 --name EVIL", "init --dir UNMADE --names EVIL",
 		"found --home BAD FILE", "join --home BAD NOWHERE", "token list --home BAD", "access --home BAD --operator NOWHERE", "card --home NOWHERE",
 		"identity --home NOWHERE", "bootstrap --home BAD FILE", "recover-share --home BAD",

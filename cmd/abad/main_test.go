@@ -76,6 +76,7 @@ func scriptsIn(dir string) testscript.Params {
 			"certificate": makeCertificate,
 			"token":       setToken,
 			"eventually":  eventually,
+			"equivocate":  equivocate,
 		},
 	}
 }

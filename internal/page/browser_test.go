@@ -26,6 +26,7 @@ import (
 	"abad/internal/access"
 	"abad/internal/browser"
 	"abad/internal/decision"
+	"abad/internal/health"
 	"abad/internal/node"
 	"abad/internal/page"
 	"abad/internal/server"
@@ -315,6 +316,32 @@ func TestLie(t *testing.T) {
 	p.Screenshot("lie-5.png")
 	p.Click("#lie")
 	p.Until("back", `document.querySelector("#stage-headline").textContent === "How the nodes agree" && !document.querySelector("#stage .wrong")`)
+	p.Quiet()
+}
+
+// accusing is a node whose peers report one accusation.
+type accusing struct{ server.Node }
+
+func (a accusing) Links(ctx context.Context) (api.Links, error) {
+	links, err := a.Node.Links(ctx)
+	if q, _ := bft.NewQuorum(4); err == nil && len(links.Views[2].Links) > 0 {
+		links.Views[2].Links[3].Faults = 2
+		health.Judge(&links, q, 0, nil)
+	}
+	return links, err
+}
+
+// A node that has seen nothing itself says who has, and what that is worth.
+func TestAccusation(t *testing.T) {
+	t.Parallel()
+	c := apitest.StartCluster(t, 4, func(_ int, conf *server.Config) {
+		conf.Node, conf.Page = accusing{conf.Node}, page.Handlers()
+		conf.Members = func(context.Context) (api.Members, error) { return api.Members{Changes: []api.Change{}}, nil }
+	})
+	p := browser.Open(t, c.URLs[0])
+	p.Until("how many more may fail", `document.querySelector("#verdict-headline").textContent === "Node 3 is accused: no further failure can be tolerated"`)
+	p.Until("who saw what", `document.querySelector("#verdict-sentence").textContent === "Node 3 violated the protocol, or is falsely accused: node 2 counted 2 invalid messages.\nVotes are not signed, so an accusation proves nothing to a third party."`)
+	p.Until("the table", `document.querySelector("#nodes").textContent.includes("accused of 2 invalid messages")`)
 	p.Quiet()
 }
 
