@@ -133,7 +133,7 @@ func atAllNodes(c *cli.Context, h *home.Home, use func(context.Context, *client.
 }
 
 // fetchTokenLists returns what the nodes have of the member's list. The home's copy may be from a backup, and a new list that
-// began with it would bring back revoked tokens. So its own node must answer, or a correct one.
+// began with it would bring back revoked tokens. So its own node must answer, or a correct one. With an error it returns what it has got.
 func fetchTokenLists(c *cli.Context, h *home.Home) (access.TokenLists, error) {
 	var mu sync.Mutex
 	known := access.TokenLists{}
@@ -149,8 +149,8 @@ func fetchTokenLists(c *cli.Context, h *home.Home) (access.TokenLists, error) {
 		return err
 	})
 	if need := h.Roster.Quorum().Amplify(); errs[h.Self] != nil && answered(errs) < need {
-		return nil, hintf(fmt.Errorf("cannot get this member's current tokens from its node or from %d others: %w", need, errs[h.Self]),
-			"start the node; all members must run a release with member tokens")
+		return known, hintf(fmt.Errorf("cannot get this member's current tokens from its node or from %d others: %w", need, errs[h.Self]),
+			"this member's node and %d others must run, or %d others without it, all on a release with member tokens", h.Roster.Quorum().Wait()-1, need)
 	}
 	return known, nil
 }
@@ -179,12 +179,15 @@ func issuedTokens(dir string) ([]access.Terms, error) {
 
 // revokeToken revokes a member token, and reports which nodes do not know that yet.
 func revokeToken(c *cli.Context, h *home.Home, name string) error {
-	known, err := fetchTokenLists(c, h)
-	if err != nil {
-		return err
+	revoke := h.RevokeMemberToken
+	known, doubt := fetchTokenLists(c, h)
+	if doubt != nil {
+		revoke = h.RevokeInDoubt
 	}
-	list, err := h.RevokeMemberToken(known, name)
-	if err != nil {
+	list, err := revoke(known, name)
+	if doubt != nil && errors.Is(err, home.ErrNoToken) { // a later list may have it
+		return doubt
+	} else if err != nil {
 		return err
 	}
 	errs := atAllNodes(c, h, func(ctx context.Context, node *client.Client) error {
@@ -198,6 +201,9 @@ func revokeToken(c *cli.Context, h *home.Home, name string) error {
 		if err != nil {
 			fmt.Fprintf(c.App.ErrWriter, "abad: %s learns it from its peers: %s\n", h.Roster.Label(bft.ID(i)), text.Printable(err.Error()))
 		}
+	}
+	if doubt != nil {
+		fmt.Fprintln(c.App.ErrWriter, "abad: few nodes have answered; if this home is from a backup, the revocation is final only once its node has reached the others")
 	}
 	return nil
 }

@@ -145,3 +145,60 @@ func TestMemberTokensOutliveAForcedRestart(t *testing.T) {
 	tier.Slow(t)
 	runMemberScript(t, disasterScript)
 }
+
+const outageScript = organizationsPrelude + `
+{ identity alice 0; identity bob 1; identity carol 2; identity dave 3; } > identities
+for home in alice bob carol dave; do abad bootstrap --home $home identities; go $home; done
+ready alice bob carol dave
+cp alice/cluster.toml .
+export ABAD_CLUSTER=cluster.toml
+for name in kept first second third; do declare $name=$(abad token issue --home alice $name); done
+ends() { until abad log --token $1 --api $2 2>&1 | tee said | grep -q 'revoked by alice'; do test $SECONDS -lt 200; sleep 0.2; done; }
+
+# Only the last follower of a chain requires tokens.
+ABAD_TOKEN=$kept abad follow --home archive --port ${API4##*:} --key cluster.toml 2> archive.log &
+public() { abad follow --home public --port ${API5##*:} --key cluster.toml --api $API4 2>> public.log & pids[public]=$!; }
+public
+until test -e public/config.toml; do sleep 0.1; done
+abad token new --home public --role read own
+abad status --api $API5 --token $first --wait 60s
+
+# Two nodes are down, and the member's own has restarted.
+die carol; die dave; die alice; go alice
+until abad status --home alice --json 2> said | grep -q height; do test $SECONDS -lt 200; sleep 0.1; done
+cp alice/token-lists backup
+abad token remove --home alice first 2> said
+grep '2 of 4 nodes have confirmed' said
+for i in 0 1; do refuses $first $i 'revoked by alice'; done
+ends $first $API5
+die public; public
+ends $first $API5
+abad status --api $API5 --token $kept --json | grep height
+
+# The member's node is down too.
+die alice
+abad token remove --home alice second 2> said
+grep '1 of 4 nodes have confirmed' said
+refuses $second 1 'revoked by alice'
+
+# A home from a backup revokes alone, and brings nothing back.
+go alice; go carol; go dave
+ready alice bob carol dave
+spare=$(abad token issue --home alice spare)
+abad token remove --home alice spare
+for home in alice bob carol dave; do die $home; done
+cp backup alice/token-lists
+if abad token remove --home alice third 2> said; then exit 1; fi
+grep 'revoked in this home' said
+for home in alice bob carol dave; do go $home; done
+for token in $third $first $second $spare; do
+	for i in 0 1 2 3; do ends $token $(at $i); done
+	ends $token $API5
+done
+for i in 0 1 2 3; do accepts $kept $i; done
+`
+
+func TestRevocationWhileNodesAreDown(t *testing.T) {
+	tier.Slow(t)
+	runMemberScript(t, outageScript)
+}

@@ -148,6 +148,18 @@ func (l TokenList) newer(than TokenList) bool {
 	return l.Time > than.Time || l.Time == than.Time && bytes.Compare(l.signed, than.signed) > 0
 }
 
+// Join returns the later of a member's two lists, or a new one if that has a token which the earlier one revokes. This happens
+// when a home from a backup has signed one of them.
+func (l TokenList) Join(other TokenList, key ed25519.PrivateKey) TokenList {
+	if other.newer(l) {
+		l, other = other, l
+	}
+	if !slices.ContainsFunc(l.Tokens, other.Revokes) {
+		return l
+	}
+	return l.Issuer.SignList(key, l.Time+1, slices.DeleteFunc(slices.Clone(l.Tokens), other.Revokes)) // a still later list prevails
+}
+
 // TokenLists has the newest list of each member.
 type TokenLists map[Issuer]TokenList
 

@@ -2,6 +2,7 @@ package access
 
 import (
 	"context"
+	"crypto/ed25519"
 	"errors"
 	"fmt"
 	"maps"
@@ -26,11 +27,14 @@ const (
 // MembersConfig describes the members of one era.
 type MembersConfig struct {
 	Cluster bft.Hash
-	Self    Issuer            // zero at a follower
-	Names   map[Issuer]string // what to call each member
+	Self    Issuer             // zero at a follower
+	Key     ed25519.PrivateKey // of Self
+	Names   map[Issuer]string  // what to call each member
 	// Sources is how many others must have sent their lists before any token counts. Otherwise a node that was down or
 	// restored would accept what was revoked meanwhile.
 	Sources int
+	// Spare is how many further sources a follower has. If more refuse to send their lists, no token counts until they do.
+	Spare int
 	// Stored returns the lists on disk, which a command may change at any time, and Store adds newer ones.
 	Stored func() TokenLists
 	Store  func(TokenLists) error
@@ -38,23 +42,22 @@ type MembersConfig struct {
 
 // Members checks member tokens. It is safe for concurrent use.
 type Members struct {
-	conf     MembersConfig
-	informed chan struct{} // closed when enough sources have answered
-	saving   chan struct{} // capacity 1: held by who saves
-	saved    time.Time
+	conf   MembersConfig
+	saving chan struct{} // capacity 1: held by who saves
+	saved  time.Time
 
-	mu      sync.Mutex
-	lists   TokenLists // also those that a full disk has refused
-	heard   map[string]bool
-	checked map[Hash]Claims
+	mu       sync.Mutex
+	lists    TokenLists // also those that a full disk has refused
+	heard    map[string]bool
+	refused  map[string]bool // by their last answer
+	informed chan struct{}   // closed while enough sources have answered
+	checked  map[Hash]Claims
 }
 
 // NewMembers starts with the stored lists.
 func NewMembers(conf MembersConfig) *Members {
-	m := &Members{conf: conf, informed: make(chan struct{}), saving: make(chan struct{}, 1), lists: TokenLists{}, heard: map[string]bool{}, checked: map[Hash]Claims{}}
-	if conf.Sources <= 0 {
-		close(m.informed)
-	}
+	m := &Members{conf: conf, informed: make(chan struct{}), saving: make(chan struct{}, 1), lists: TokenLists{}, heard: map[string]bool{}, refused: map[string]bool{}, checked: map[Hash]Claims{}}
+	m.review()
 	return m
 }
 
@@ -97,8 +100,22 @@ func (m *Members) Check(ctx context.Context, t Token) (Grant, error) {
 	return g, err
 }
 
+// CheckCourier is [Members.Check] for a token that only brings lists. These prove themselves, so it is enough that the token is
+// not known to be revoked.
+func (m *Members) CheckCourier(t Token) (Grant, error) {
+	c, err := t.Claims()
+	if err != nil {
+		return Grant{}, err
+	}
+	return m.admit(c, func() error { return nil })
+}
+
 // Admit is [Members.Check] for a token whose signature has been checked.
 func (m *Members) Admit(ctx context.Context, c Claims) (Grant, error) {
+	return m.admit(c, func() error { return m.Await(ctx) })
+}
+
+func (m *Members) admit(c Claims, await func() error) (Grant, error) {
 	member, is := m.conf.Names[c.Issuer]
 	switch {
 	case c.Issuer.Cluster != m.conf.Cluster:
@@ -108,7 +125,7 @@ func (m *Members) Admit(ctx context.Context, c Claims) (Grant, error) {
 	case c.Terms.Expired(time.Now()):
 		return Grant{}, fmt.Errorf("%w: it was valid until %s", ErrExpired, time.UnixMicro(c.Terms.Expires).UTC().Format(time.RFC3339))
 	}
-	informed := m.await(ctx)
+	uninformed := await()
 	stored := m.conf.Stored()[c.Issuer]
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -119,23 +136,51 @@ func (m *Members) Admit(ctx context.Context, c Claims) (Grant, error) {
 	switch {
 	case list.Revokes(c.Terms):
 		return Grant{}, fmt.Errorf("%w by %s", ErrRevoked, member)
-	case !informed:
-		return Grant{}, fmt.Errorf("%w: %d other nodes must have answered since the start, and %d have", ErrUninformed, m.conf.Sources, len(m.heard))
+	case uninformed != nil:
+		return Grant{}, uninformed
 	case own && !c.Terms.Brief && c.Terms.Issued > list.Time: // the home lists a token before anybody gets it
 		return Grant{}, fmt.Errorf("%w, or its member has lost the list that had it", ErrRevoked)
 	}
 	return Grant{Name: c.Terms.Name, Role: c.Terms.Role, Member: member, Own: own, Claims: c}, nil
 }
 
-func (m *Members) await(ctx context.Context) bool {
-	if !pace.Closed(m.informed) {
-		select {
-		case <-m.informed:
-		case <-ctx.Done():
-		case <-time.After(listPatience):
-		}
+// Await waits a little for the sources. It returns [ErrUninformed] if the lists may still lack a revocation.
+func (m *Members) Await(ctx context.Context) error {
+	m.mu.Lock()
+	informed := m.informed
+	m.mu.Unlock()
+	if pace.Closed(informed) {
+		return nil
 	}
-	return pace.Closed(m.informed)
+	select {
+	case <-informed:
+	case <-ctx.Done():
+	case <-time.After(listPatience):
+	}
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return m.doubt()
+}
+
+// doubt returns why the lists may lack a revocation, or nil. The caller holds the lock.
+func (m *Members) doubt() error {
+	switch {
+	case len(m.refused) > m.conf.Spare:
+		return fmt.Errorf("%w: %d of its sources refuse its own token, or cannot tell either", ErrUninformed, len(m.refused))
+	case len(m.heard) < m.conf.Sources:
+		return fmt.Errorf("%w: %d other nodes must have answered since the start, and %d have", ErrUninformed, m.conf.Sources, len(m.heard))
+	}
+	return nil
+}
+
+// review makes informed agree with the sources' answers. The caller holds the lock.
+func (m *Members) review() {
+	switch is, was := m.doubt() == nil, pace.Closed(m.informed); {
+	case is && !was:
+		close(m.informed)
+	case was && !is:
+		m.informed = make(chan struct{})
+	}
 }
 
 // Lists returns the newest list of each member that has one.
@@ -154,12 +199,19 @@ func (m *Members) Take(ctx context.Context, signed [][]byte) error {
 		return ErrTokenList
 	}
 	lists := m.Lists()
+	own := TokenLists{} // also an older one may revoke something
 	for _, one := range signed {
 		if _, err := lists.Add(one, m.Has); err != nil {
 			return err
 		}
+		if _, err := own.Add(one, func(i Issuer) bool { return m.conf.Key != nil && i == m.conf.Self }); err != nil {
+			return err
+		}
 	}
 	m.mu.Lock()
+	for self, l := range own {
+		lists[self] = l.Join(m.lists[self], m.conf.Key)
+	}
 	m.lists.Merge(lists)
 	m.mu.Unlock()
 	return m.save(ctx, lists)
@@ -170,12 +222,20 @@ func (m *Members) Heard(ctx context.Context, source string, signed [][]byte) err
 	err := m.Take(ctx, signed)
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if !m.heard[source] && !errors.Is(err, ErrTokenList) {
-		if m.heard[source] = true; len(m.heard) == m.conf.Sources {
-			close(m.informed)
-		}
+	if !errors.Is(err, ErrTokenList) {
+		m.heard[source] = true
+		delete(m.refused, source)
+		m.review()
 	}
 	return err
+}
+
+// Refused notes that a source runs, but does not send its lists.
+func (m *Members) Refused(source string) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.refused[source] = true
+	m.review()
 }
 
 // save writes all lists, unless the disk has these already.

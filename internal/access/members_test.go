@@ -184,3 +184,20 @@ func FuzzMemberToken(f *testing.F) {
 		}
 	})
 }
+
+// A faulty source cannot stop a follower's tokens by refusing it, and one that relents counts again.
+func TestSourcesThatRefuse(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		m := access.NewMembers(access.MembersConfig{Sources: 1, Spare: 1, Stored: func() access.TokenLists { return nil }})
+		m.Heard(t.Context(), "1", nil)
+		m.Refused("2")
+		m.Refused("2")
+		one := m.Await(t.Context())
+		m.Refused("1")
+		both := m.Await(t.Context())
+		m.Heard(t.Context(), "2", nil)
+		if again := m.Await(t.Context()); one != nil || !errors.Is(both, access.ErrUninformed) || again != nil {
+			t.Errorf("one refuses: %v; both: %v; one again: %v", one, both, again)
+		}
+	})
+}

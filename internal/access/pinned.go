@@ -83,13 +83,13 @@ func MemberCertificate(key ed25519.PrivateKey, hosts ...string) (*tls.Certificat
 
 // ServerTLS returns the configuration for the API: TLS 1.3 with the latest certificate from files, or with the member's.
 // One of them can be nil. It offers HTTP/1.1; package server adds HTTP/2 where its limits allow.
-func ServerTLS(files *File[*tls.Certificate], member *tls.Certificate) *tls.Config {
+func ServerTLS(files, member *File[*tls.Certificate]) *tls.Config {
 	return &tls.Config{
 		MinVersion: tls.VersionTLS13,
 		NextProtos: []string{"http/1.1"},
 		GetCertificate: func(hello *tls.ClientHelloInfo) (*tls.Certificate, error) {
 			if files == nil || member != nil && slices.Contains(hello.SupportedProtos, askForPinned) {
-				return member, nil
+				return member.Get(), nil
 			}
 			return files.Get(), nil
 		},

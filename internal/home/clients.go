@@ -1,6 +1,7 @@
 package home
 
 import (
+	"cmp"
 	"crypto/ed25519"
 	"crypto/tls"
 	"net"
@@ -53,19 +54,33 @@ func (r Roster) Pins(urls ...string) map[string]ed25519.PublicKey {
 	return pins
 }
 
-// Certificate returns the TLS certificate that the node's key vouches for, or nil for a follower.
-func (h *Home) Certificate() (*tls.Certificate, error) {
+// Certificate returns the TLS certificate that the node's key vouches for, or nil for a follower. It is for the hosts that the
+// node has had at its start, and for those that are in cluster.toml now. report gets the result of each later reading.
+func (h *Home) Certificate(report func(error)) (*access.File[*tls.Certificate], error) {
 	if h.NodeKey == nil {
 		return nil, nil
 	}
-	var hosts []string
-	if self, listed := h.Roster.Index(h.NodeKey.Public().(ed25519.PublicKey)); listed {
-		for _, address := range []string{h.Roster.Nodes[self].Addr, strings.TrimPrefix(h.Roster.Nodes[self].API, cardAPI)} {
+	key, path := h.NodeKey, filepath.Join(h.Dir, ClusterFile)
+	first := h.Roster.hostsOf(key)
+	return access.Open(func(old *tls.Certificate) (*tls.Certificate, error) {
+		r, err := ReadRoster(path)
+		if err != nil && old != nil { // a founding has no such file yet
+			return old, err
+		}
+		c, err := access.MemberCertificate(key, append(r.hostsOf(key), first...)...)
+		return cmp.Or(c, old), err
+	}, report, path)
+}
+
+// hostsOf returns the hosts of a member's addresses.
+func (r Roster) hostsOf(key ed25519.PrivateKey) (hosts []string) {
+	if self, listed := r.Index(key.Public().(ed25519.PublicKey)); listed {
+		for _, address := range []string{r.Nodes[self].Addr, strings.TrimPrefix(r.Nodes[self].API, cardAPI)} {
 			host, _, _ := net.SplitHostPort(address)
 			hosts = append(hosts, host)
 		}
 	}
-	return access.MemberCertificate(h.NodeKey, hosts...)
+	return hosts
 }
 
 // ReadNodeKey reads the key of a home, also before it has a cluster.

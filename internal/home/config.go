@@ -227,7 +227,8 @@ api = %[3]q
 
 # Quota of each API token of this node: how much data its clients may submit in one
 # burst, and again each day. All tokens that a member has issued count as one, and the
-# other members divide one such quota among them. A size such as "5GB", at least "1MB".
+# other members divide one such quota among them. Each such token gets at most half of its
+# member's part. A size such as "5GB", at least "1MB".
 # Default: 0, which means half of this member's quota.
 # token_bytes = 0
 

@@ -9,7 +9,8 @@ import (
 var foreignSettings = map[string][]string{
 	"use listen":                  {"listen_peer_urls", "p2p", "private_listen"},
 	"use api":                     {"listen_client_urls", "rpc", "laddr", "public_listen"},
-	"use access.certificate":      {"cert_file", "tls_cert_file", "tls_cert", "client_transport_security", "tls"},
+	"use access.certificate":      {"cert_file", "tls_cert_file", "tls_cert", "client_transport_security"},
+	"use access.tls":              {"tls", "auto_tls"},
 	"use access.key":              {"key_file", "tls_key_file", "tls_key"},
 	"use access.origins":          {"cors", "cors_allowed_origins"},
 	"use log.level":               {"log_level"},

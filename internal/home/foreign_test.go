@@ -15,6 +15,7 @@ func TestSettingsOfOtherPrograms(t *testing.T) {
 		`LOG_LEVEL = "info"`:                           "unknown key; use log.level",
 		"[store]\nretain-age = \"1d\"":                 "did you mean store.retain_age",
 		"[log]\nlevel = \"warning\"":                   "the levels are debug, info, warn and error",
+		"tls = true":                                   "unknown key; use access.tls",
 		"retain = 600":                                 "did you mean store.retain",
 	} {
 		if _, err := ParseConfig(ConfigFile, []byte(file)); err == nil || !strings.Contains(err.Error(), want) {

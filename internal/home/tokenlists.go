@@ -94,7 +94,7 @@ func (h *Home) Issuer() access.Issuer {
 
 // editTokens replaces the member's list of tokens, and returns the new one. It begins with the newest of the home's and
 // known, because a home from a backup would bring back revoked tokens.
-func (h *Home) editTokens(known access.TokenLists, edit func(tokens []access.Terms, now int64) ([]access.Terms, error)) (l access.TokenList, err error) {
+func (h *Home) editTokens(known access.TokenLists, at time.Time, edit func(tokens []access.Terms, now int64) ([]access.Terms, error)) (l access.TokenList, err error) {
 	end, err := begin(h.Dir)
 	if err != nil {
 		return l, err
@@ -104,9 +104,9 @@ func (h *Home) editTokens(known access.TokenLists, edit func(tokens []access.Ter
 	if err != nil && !errors.Is(err, access.ErrTokenList) { // if no node has the list either, the next one revokes its tokens
 		return l, err
 	}
+	old := lists[h.Issuer()].Join(known[h.Issuer()], h.NodeKey)
 	lists.Merge(known)
-	old := lists[h.Issuer()]
-	now := old.After(time.Now())
+	now := old.After(at)
 	tokens, err := edit(slices.Clone(old.Tokens), now)
 	if err != nil {
 		return l, err
@@ -122,7 +122,7 @@ func (h *Home) IssueMemberToken(known access.TokenLists, name string, role acces
 	if lifetime > 0 {
 		terms.Expires = time.Now().Add(lifetime).UnixMicro()
 	}
-	_, err := h.editTokens(known, func(tokens []access.Terms, now int64) ([]access.Terms, error) {
+	_, err := h.editTokens(known, time.Now(), func(tokens []access.Terms, now int64) ([]access.Terms, error) {
 		tokens = slices.DeleteFunc(tokens, func(t access.Terms) bool { return t.Expired(time.Now()) })
 		switch {
 		case slices.ContainsFunc(tokens, func(t access.Terms) bool { return t.Name == name }):
@@ -142,12 +142,23 @@ func (h *Home) IssueMemberToken(known access.TokenLists, name string, role acces
 // RevokeMemberToken takes a token off the member's list, and returns the new list. name can also be the token, even one
 // that a lost list had.
 func (h *Home) RevokeMemberToken(known access.TokenLists, name string) (access.TokenList, error) {
+	return h.revoke(known, name, time.Now())
+}
+
+// RevokeInDoubt is [Home.RevokeMemberToken] for when too few nodes have answered to rule out a later list. The new list is
+// dated just after the one it replaces, so it cannot displace a later one and bring back what that revokes. If there is one,
+// the member's node joins the two.
+func (h *Home) RevokeInDoubt(known access.TokenLists, name string) (access.TokenList, error) {
+	return h.revoke(known, name, time.Unix(0, 0))
+}
+
+func (h *Home) revoke(known access.TokenLists, name string, at time.Time) (access.TokenList, error) {
 	given, _ := access.Token(name).Claims()
 	own := given.Issuer == h.Issuer()
-	return h.editTokens(known, func(tokens []access.Terms, _ int64) ([]access.Terms, error) {
+	return h.editTokens(known, at, func(tokens []access.Terms, now int64) ([]access.Terms, error) {
 		before := len(tokens)
 		tokens = slices.DeleteFunc(tokens, func(t access.Terms) bool { return t.Name == name || own && t == given.Terms })
-		if len(tokens) == before && !own {
+		if len(tokens) == before && (!own || given.Terms.Issued > now) {
 			return nil, fmt.Errorf("this member has %w %q", ErrNoToken, name)
 		}
 		return tokens, nil

@@ -2,6 +2,7 @@ package logstore
 
 import (
 	"context"
+	"strings"
 	"sync"
 )
 
@@ -25,6 +26,9 @@ func (n *named) Value(key any) any {
 func ForClient(ctx context.Context, client string) context.Context {
 	return &named{ctx, client}
 }
+
+// GroupMark divides the name of a client into that of a group and its own. A group's clients take turns at the group's turn.
+const GroupMark = "\x00"
 
 // ClientOf returns the name from [ForClient], or "".
 func ClientOf(ctx context.Context) string {
@@ -60,11 +64,21 @@ func (p place) take(ctx context.Context) error {
 }
 
 func (t *turn) await(ctx context.Context) (end func(), err error) {
-	client := ClientOf(ctx)
+	return t.pass(ctx, ClientOf(ctx))
+}
+
+// pass waits in a client's queue, then in that of its group, and then for the turn.
+func (t *turn) pass(ctx context.Context, client string) (end func(), err error) {
 	q := t.join(client)
 	if err = q.front.take(ctx); err == nil {
-		if err = t.held.take(ctx); err == nil {
-			return func() { <-t.held; <-q.front; t.leave(client) }, nil
+		next := func() { <-t.held }
+		if group, _, within := strings.Cut(client, GroupMark); within {
+			next, err = t.pass(ctx, group)
+		} else {
+			err = t.held.take(ctx)
+		}
+		if err == nil {
+			return func() { next(); <-q.front; t.leave(client) }, nil
 		}
 		<-q.front
 	}
@@ -76,8 +90,10 @@ func (t *turn) await(ctx context.Context) (end func(), err error) {
 func (t *turn) calls() (count int) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	for _, q := range t.queues {
-		count += q.calls
+	for client, q := range t.queues {
+		if count += q.calls; strings.Contains(client, GroupMark) {
+			count-- // its first call is in the group's queue too
+		}
 	}
 	return count
 }

@@ -49,3 +49,27 @@ func TestCallsThatGiveUpLeaveTheTurn(t *testing.T) {
 		}
 	})
 }
+
+// A group gets no more turns by having more clients, and none of them waits for all calls of another.
+func TestAGroupSharesItsTurn(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var turn turn
+		var asking sync.WaitGroup
+		served := ""
+		for _, client := range strings.Fields("g.a g.a g.a g.a g.b c") {
+			asking.Go(func() {
+				end, _ := turn.await(ForClient(t.Context(), strings.Replace(client, ".", GroupMark, 1)))
+				served += client[len(client)-1:]
+				time.Sleep(time.Second)
+				end()
+			})
+			synctest.Wait()
+		}
+		if calls := turn.calls(); calls != 6 {
+			t.Errorf("%d calls are counted", calls)
+		}
+		if asking.Wait(); served != "acbaaa" || len(turn.queues) > 0 {
+			t.Errorf("the order is %s, and %d clients are remembered", served, len(turn.queues))
+		}
+	})
+}

@@ -11,7 +11,6 @@ import (
 	"net"
 	"net/http"
 	"os"
-	"path/filepath"
 	"strings"
 	"time"
 
@@ -53,7 +52,11 @@ func secure(h *home.Home, log *slog.Logger) (_ *tls.Config, err error) {
 	case h.NodeKey == nil:
 		return nil, errors.New("tls: a follower has no node key to sign a certificate with, so set certificate and key")
 	}
-	own, err := h.Certificate()
+	own, err := h.Certificate(func(err error) {
+		if err != nil {
+			log.Warn("cannot read the node's addresses, so the api certificate keeps its names", "err", err)
+		}
+	})
 	return access.ServerTLS(files, own), err
 }
 
@@ -136,8 +139,7 @@ func (p *progress) serve(dir string, conf home.Config, o Options) (stop func(), 
 	served := server.Config{Listen: conf.API}
 	var operator access.Grants
 	if key, err := home.ReadNodeKey(dir); err == nil && conf.Access.TLS {
-		h := &home.Home{Config: conf, NodeKey: key}
-		h.Roster, _ = home.ReadRoster(filepath.Join(dir, home.ClusterFile)) // for the host names, if there is one yet
+		h := &home.Home{Dir: dir, Config: conf, NodeKey: key}
 		if served.TLS, err = secure(h, slog.New(slog.DiscardHandler)); err != nil {
 			return nil, err
 		}

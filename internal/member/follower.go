@@ -20,7 +20,6 @@ import (
 	"abad/api"
 	"abad/bft"
 	"abad/client"
-	"abad/internal/access"
 	"abad/internal/follow"
 	"abad/internal/health"
 	"abad/internal/home"
@@ -276,10 +275,11 @@ func (l *follower) followEra(ctx context.Context, known home.Introduction) error
 		return errMoved
 	}
 	meters := metrics.New(o.Version, o.Revision)
+	needed := max(1, min(len(peers), r.Quorum().All())-r.Quorum().Faulty())
 	served := server.Config{
 		Metrics: meters.Registry, Page: page.Handlers(), Level: l.level, Profiles: o.Profiles, Log: log,
 		Eras:    func() (api.Eras, error) { return known.Document(), nil },
-		Issuers: issuers(h.Dir, r, access.Issuer{}, max(1, min(len(peers), r.Quorum().All())-r.Quorum().Faulty()), log),
+		Issuers: issuers(h.Dir, r, nil, needed, len(peers)-needed, log),
 	}
 	var room tileRoom
 	if published != nil {
@@ -319,7 +319,7 @@ func (l *follower) followEra(ctx context.Context, known home.Introduction) error
 	parts.Go(func() error { return l.awaitLinks(ctx, known) })
 	if !o.NoAPI {
 		parts.Go(func() error { return api.Run(ctx) })
-		parts.Go(func() error { followTokenLists(ctx, served.Issuers, peers, served.Policy, log); return nil })
+		parts.Go(func() error { followTokenLists(ctx, served.Issuers, peers, log); return nil })
 	}
 	parts.Go(func() error {
 		announce(ctx, log, f.Status, func(s health.Status) []any { return []any{"height", s.Height, "api", url} })

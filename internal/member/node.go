@@ -87,7 +87,7 @@ func (n *Node) open(served server.Config) (err error) {
 	conf.Log, conf.Wrap, conf.Observers = conf.Names.Logger(n.log), o.Wrap, meters.Observers()
 	conf.BeforeWrite(o.torn)
 	conf.Accusations = o.accusations
-	conf.Issuers = issuers(h.Dir, h.Roster, h.Issuer(), n.quorum.Wait()-1, n.log)
+	conf.Issuers = issuers(h.Dir, h.Roster, h.NodeKey, n.quorum.Wait()-1, 0, n.log)
 	if n.Node, err = node.New(conf); err != nil {
 		return err
 	}

@@ -2,12 +2,16 @@ package member
 
 import (
 	"context"
+	"crypto/ed25519"
 	"errors"
 	"log/slog"
+	"net/http"
 	"path/filepath"
 	"sync"
 	"time"
 
+	"abad/api"
+	"abad/client"
 	"abad/internal/access"
 	"abad/internal/follow"
 	"abad/internal/home"
@@ -35,8 +39,8 @@ func policy(h *home.Home, log *slog.Logger) (func() access.Policy, error) {
 	return file.Get, nil
 }
 
-// issuers returns what checks the member tokens of an era, once so many sources have sent their lists.
-func issuers(dir string, r home.Roster, self access.Issuer, sources int, log *slog.Logger) *access.Members {
+// issuers returns what checks the member tokens of an era, once so many sources have sent their lists. A follower has no key.
+func issuers(dir string, r home.Roster, key ed25519.PrivateKey, sources, spare int, log *slog.Logger) *access.Members {
 	path := filepath.Join(dir, home.TokenListsFile)
 	report := func(err error) {
 		if err != nil {
@@ -45,23 +49,27 @@ func issuers(dir string, r home.Roster, self access.Issuer, sources int, log *sl
 	}
 	file, err := access.Open(func(access.TokenLists) (access.TokenLists, error) { return home.ReadTokenLists(dir) }, report, path)
 	report(err)
+	var self access.Issuer
+	if key != nil {
+		self = access.IssuerOf(r.Cluster, key.Public().(ed25519.PublicKey))
+	}
 	return access.NewMembers(access.MembersConfig{
-		Cluster: r.Cluster, Self: self, Names: r.Issuers(), Sources: sources,
+		Cluster: r.Cluster, Self: self, Key: key, Names: r.Issuers(), Sources: sources, Spare: spare,
 		Stored: file.Get, Store: func(newer access.TokenLists) error { return home.StoreTokenLists(dir, r, newer) },
 	})
 }
 
-// followTokenLists gets the lists from a follower's sources, while it requires tokens.
-func followTokenLists(ctx context.Context, to *access.Members, sources []follow.Peer, policy func() access.Policy, log *slog.Logger) {
+// followTokenLists gets the lists from a follower's sources. One that requires no tokens needs them for those that follow it.
+func followTokenLists(ctx context.Context, to *access.Members, sources []follow.Peer, log *slog.Logger) {
 	warnings := pace.Throttle[string]{Period: 60 * access.ListPause}
 	var asking sync.WaitGroup
 	defer asking.Wait()
 	for _, source := range sources {
 		ask := func() bool {
-			if !policy().Enforced {
-				return false
-			}
 			lists, err := source.API.TokenLists(ctx)
+			if refusal, is := errors.AsType[*client.Error](err); is && (refusal.Status == http.StatusUnauthorized || refusal.Code == api.CodeNotReady) {
+				to.Refused(source.Name)
+			}
 			if err != nil {
 				return false // the follower reports a source that is down
 			}

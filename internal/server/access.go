@@ -3,6 +3,7 @@ package server
 import (
 	"errors"
 	"net/http"
+	"strconv"
 	"strings"
 	"time"
 
@@ -11,6 +12,7 @@ import (
 	"abad/api"
 	"abad/bft"
 	"abad/internal/access"
+	"abad/internal/logstore"
 )
 
 // public paths need no token. They serve probes and the files of the page, and reveal only whether
@@ -59,15 +61,26 @@ const (
 	guestClient = tokenClient + "of member "
 )
 
-// clientOf returns whose quotas a grant uses. A member cannot get more by issuing more tokens.
+// tokenMark stands between a member and one of its tokens in the name of a client.
+const tokenMark = logstore.GroupMark
+
+// clientOf returns whose quotas a grant uses. A member cannot get more by issuing more tokens, and each of them gets only a
+// part. A token that replaces another of the same name does not inherit its use.
 func (s *Server) clientOf(g access.Grant) string {
+	issued := strconv.FormatInt(g.Claims.Terms.Issued, 36)
 	switch {
 	case g.Member == "":
 		return tokenClient + g.Name
 	case g.Own:
-		return ownClient
+		return ownClient + tokenMark + issued + " " + g.Name
 	}
-	return guestClient + g.Member
+	return guestClient + g.Member + tokenMark + issued + " " + g.Name
+}
+
+// accountOf returns a client without the token, if that is a member's. Logs and metrics know only accounts.
+func accountOf(client string) (account string, shared bool) {
+	account, _, shared = strings.Cut(client, tokenMark)
+	return account, shared
 }
 
 // grant returns the grant that gives a request this role. It is empty if none is needed.
@@ -147,6 +160,9 @@ func (s *Server) bearer(r *http.Request, policy access.Policy) (access.Grant, er
 		switch token := access.Token(strings.TrimLeft(text, " ")); {
 		case !strings.EqualFold(scheme, "Bearer"):
 		case token.OfMember() && s.conf.Issuers != nil:
+			if r.Method == http.MethodPost && r.URL.Path == tokenListsPath {
+				return s.conf.Issuers.CheckCourier(token)
+			}
 			return s.conf.Issuers.Check(r.Context(), token)
 		default:
 			if grant, known := policy.Grants.Find(token); known {

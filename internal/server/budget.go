@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"math"
 	"strings"
 	"sync"
 	"time"
@@ -12,6 +13,7 @@ import (
 
 	"abad/api"
 	"abad/batch"
+	"abad/internal/access"
 	"abad/internal/pace"
 	"abad/topic"
 )
@@ -40,7 +42,7 @@ func overBudget(err overdraft) *problem {
 		withHint("it refills within a day, and when nodes prune or get more disk space; other members have their own quotas")
 	if errors.Is(err, errTokenBudget) {
 		p.text = "this token has exhausted its byte quota"
-		p.withHint("it refills within a day, and when the node prunes; token_bytes in its config.toml sets it, and the tokens that one member has issued count as one").because("budget")
+		p.withHint("it refills within a day, and when the node prunes; token_bytes in its config.toml sets it, and the tokens of one member share one quota, of which each gets at most half").because("budget")
 	}
 	p.wait = (max(err.wait, 1) + time.Second - 1).Truncate(time.Second)
 	p.text += fmt.Sprintf(": try again in %v", p.wait)
@@ -54,7 +56,8 @@ type tokenBudgets struct {
 
 	mu       sync.Mutex
 	accounts pace.Budget[string]
-	refunded int64 // see [mempool.Budget]
+	parts    map[string]parts // by account
+	refunded int64            // see [mempool.Budget]
 }
 
 // enqueue gives the node as many values as the client's budget allows. Like the node's, it may end in the last of them.
@@ -75,17 +78,65 @@ func (t *tokenBudgets) enqueue(to Node, client string, came time.Time, vs []batc
 	if strings.HasPrefix(client, guestClient) { // all other members together have as much as one token
 		weight = int64(t.members - 1)
 	}
-	for left := size - t.accounts.Used(client); left > 0 && allowed < len(vs); allowed++ {
+	account, shared := accountOf(client)
+	used := t.accounts.Used(account)
+	left, owed := size-used, used-size+1
+	if shared {
+		if t.parts[account] == nil {
+			t.parts[account] = parts{}
+		}
+		left, owed = t.parts[account].room(client, used, size)
+	}
+	for ; left > 0 && allowed < len(vs); allowed++ {
 		left -= weight * sizeInLog(vs[allowed])
 	}
 	if allowed == 0 {
-		return nil, overdraft{errTokenBudget, max(pace.Payback(t.accounts.Used(client)-size+1, size), member.Wait)}
+		return nil, overdraft{errTokenBudget, max(pace.Payback(owed, size), member.Wait)}
 	}
 	ticket, err := enqueueAt(to, came, vs[:allowed])
 	if err == nil {
-		t.accounts.Add(client, weight*sizeInLog(vs[:ticket.Len()]...))
+		bytes := weight * sizeInLog(vs[:ticket.Len()]...)
+		if t.accounts.Add(account, bytes); shared {
+			t.parts[account].add(client, bytes, used)
+		}
 	}
 	return ticket, err
+}
+
+// parts says which fraction of what a member's account has used is due to each of its tokens. So they all get back in
+// proportion.
+type parts map[string]float64
+
+// room returns how many bytes a token may still add, or else how many its account has to get back first. A token may use as
+// much as it leaves to the others: the first gets half.
+func (p parts) room(client string, used, size int64) (left, owed int64) {
+	heaviest := 0.0
+	for other, part := range p {
+		if other != client {
+			heaviest = max(heaviest, part)
+		}
+	}
+	// A token's last value may be larger than the whole quota, so the heaviest other token counts as half of it at most.
+	own, whole := p[client], float64(size)
+	free := max(whole-float64(used)*(1+own), whole/2-float64(used)*(1+own-heaviest))
+	if free > 0 {
+		return int64(math.Ceil(free / 2)), 0
+	}
+	return 0, used - int64(max(whole/(1+own), whole/2/(1+own-heaviest))) + 1
+}
+
+// add charges a token. A faulty member can sign any number of them, so the lightest is forgotten.
+func (p parts) add(client string, bytes, used int64) {
+	all, lightest := float64(used+bytes), ""
+	for token := range p {
+		if p[token] *= float64(used) / all; lightest == "" || p[token] < p[lightest] {
+			lightest = token
+		}
+	}
+	if _, known := p[client]; !known && len(p) == access.MaxGrants {
+		delete(p, lightest)
+	}
+	p[client] += float64(bytes) / all
 }
 
 func enqueueAt(to Node, came time.Time, vs []batch.Value) (Ticket, error) {

@@ -130,13 +130,15 @@ func newRefusals(log *slog.Logger) refusals {
 
 // cutOff logs why an answer ends early. Each client and path has its own lines, so that a backup is not lost among streams.
 func (r refusals) cutOff(w *reply, why string, args ...any) {
-	if due, skipped := r.cuts.Allow(w.client+" "+short(w.path), time.Now()); due {
-		r.log.Warn(why, append([]any{"client", w.client, "request", w.id, "path", short(w.path), "times", skipped + 1}, args...)...)
+	client, _ := accountOf(w.client)
+	if due, skipped := r.cuts.Allow(client+" "+short(w.path), time.Now()); due {
+		r.log.Warn(why, append([]any{"client", client, "request", w.id, "path", short(w.path), "times", skipped + 1}, args...)...)
 	}
 }
 
 // count counts a refusal. Reasons are a few constants.
 func (r refusals) count(reason, client string) {
+	client, _ = accountOf(client)
 	label := client
 	if client != access.ThisMachine && !strings.HasPrefix(client, tokenClient) {
 		label = "elsewhere" // there are too many addresses for labels

@@ -46,16 +46,41 @@ const (
 	byEntry
 )
 
-// enqueueFairly gives values to the node, unless it is another sender's turn.
+// enqueueFairly gives values to the node, unless it is another sender's turn. A member's tokens take turns at the member's.
 func (s *Server) enqueueFairly(from sender, came time.Time, vs []batch.Value) (Ticket, error) {
-	if s.turns.mustYield(from) {
+	account, shared := accountOf(from.client)
+	enqueue := func() (Ticket, error) {
+		return s.turns.take(sender{account, from.way}, vs, func() (Ticket, error) { return s.budgets.enqueue(s.conf.Node, from.client, came, vs) })
+	}
+	if !shared {
+		return enqueue()
+	}
+	return s.turns.within(account).take(from, vs, enqueue)
+}
+
+// within returns the turns of a member's tokens.
+func (t *turns) within(account string) *turns {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if t.members == nil {
+		t.members = map[string]*turns{}
+	}
+	if t.members[account] == nil {
+		t.members[account] = new(turns)
+	}
+	return t.members[account]
+}
+
+// take calls enqueue, unless it is another sender's turn.
+func (t *turns) take(from sender, vs []batch.Value, enqueue func() (Ticket, error)) (Ticket, error) {
+	if t.mustYield(from) {
 		return nil, mempool.ErrLinksFull
 	}
-	ticket, err := s.budgets.enqueue(s.conf.Node, from.client, came, vs)
+	ticket, err := enqueue()
 	if err == nil {
-		s.turns.accepted(from, vs[:ticket.Len()])
+		t.accepted(from, vs[:ticket.Len()])
 	} else if errors.Is(err, mempool.ErrLinksFull) {
-		s.turns.refused(from, vs[0])
+		t.refused(from, vs[0])
 	}
 	return ticket, err
 }
@@ -67,6 +92,7 @@ const usageHalfLife, usageMemory = time.Second, 10 * time.Second
 type turns struct {
 	mu          sync.Mutex
 	senders     map[sender]*usage // nil: the links have not been full lately
+	members     map[string]*turns
 	lastRefusal time.Time
 	refreshed   time.Time
 	least       float64 // that a waiting sender will have used after its next value

@@ -43,12 +43,18 @@ func (s *sealers) charge(client string, count int, now time.Time) (wait time.Dur
 		s.swept = now
 		maps.DeleteFunc(s.buckets, func(_ string, b pace.Bucket) bool { return b.Delay(0, now) == 0 })
 	}
-	b := s.buckets[client]
-	b.Add(time.Duration(count)*time.Second/sealedRate, now)
-	if wait = b.Delay(time.Second, now); wait > maxSealedWait {
+	account, shared := accountOf(client)
+	cost := time.Duration(count) * time.Second / sealedRate
+	all, own := s.buckets[account], s.buckets[client]
+	all.Add(cost, now)
+	if shared { // a token has half of its member's rate
+		cost *= 2
+	}
+	own.Add(cost, now)
+	if wait = max(all.Delay(time.Second, now), own.Delay(time.Second, now)); wait > maxSealedWait {
 		return wait, false
 	}
-	s.buckets[client] = b
+	s.buckets[account], s.buckets[client] = all, own
 	return wait, true
 }
 

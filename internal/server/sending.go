@@ -108,13 +108,14 @@ func (s *senders) remove(e *exchange) {
 }
 
 // makeRoom cuts off the stalled readers that keep a client from a quota, so that its next attempt succeeds. These are its
-// own, unless nothing is left for anybody.
+// account's, unless nothing is left for anybody.
 func (s *senders) makeRoom(q *quota, client string) {
 	exhausted := q.Used() >= q.Limit
+	account, _ := accountOf(client)
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for e := range s.all {
-		if (exhausted || e.client == client) && e.busy.Load() && e.waited() >= stallTime {
+		if theirs, _ := accountOf(e.client); (exhausted || theirs == account) && e.busy.Load() && e.waited() >= stallTime {
 			e.cut()
 			delete(s.all, e)
 		}

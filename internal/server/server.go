@@ -95,7 +95,7 @@ func New(conf Config) (*Server, error) {
 		source:  source,
 		recent:  newRecent(recentValues),
 		sealers: sealers{buckets: map[string]pace.Bucket{}},
-		budgets: tokenBudgets{size: conf.Limits.TokenBytes},
+		budgets: tokenBudgets{size: conf.Limits.TokenBytes, parts: map[string]parts{}},
 		conf:    conf,
 		log:     conf.Log,
 		origins: http.NewCrossOriginProtection(),

@@ -13,7 +13,11 @@ import (
 // tokenListsPath needs only the role read, also for POST: a list proves itself.
 const tokenListsPath = "/v1/token-lists"
 
-func (s *Server) getTokenLists(*http.Request) (any, error) {
+// getTokenLists answers only with lists that the server itself would rely on, because a follower takes its word.
+func (s *Server) getTokenLists(r *http.Request) (any, error) {
+	if err := s.conf.Issuers.Await(r.Context()); err != nil {
+		return nil, problemf(http.StatusServiceUnavailable, "this node %v", err).withCode(api.CodeNotReady).withRetry().withHint("use another node")
+	}
 	return api.TokenLists{Lists: s.conf.Issuers.Lists().Signed()}, nil
 }
 

@@ -98,10 +98,10 @@ func TestRevocationEndsSessionsAndStreams(t *testing.T) {
 // A node with certificate files serves both the clients that trust those, and the clients with cluster.toml.
 func TestTwoCertificates(t *testing.T) {
 	chain, key := certtest.Files(t, t.TempDir(), "api", time.Now().Add(time.Hour))
-	var own *tls.Certificate
+	var own *access.File[*tls.Certificate]
 	file, err := access.OpenCertificate(chain, key, func(error) {})
 	if err == nil {
-		own, err = access.MemberCertificate(memberKey(0))
+		own, err = access.Open(func(*tls.Certificate) (*tls.Certificate, error) { return access.MemberCertificate(memberKey(0)) }, nil)
 	}
 	if err != nil {
 		t.Fatal(err)

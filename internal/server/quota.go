@@ -1,0 +1,115 @@
+package server
+
+import "sync"
+
+// quota is a limited resource that all clients share, such as waiting requests, readers or bytes. As in [pace.Quota], an
+// account can hold no more than it leaves free, unless it holds nothing yet. The same goes for a token within its member's account.
+type quota struct {
+	name  string // in metrics and logs
+	Limit int64
+	// indivisible says that one request may need all that an account can have, piece by piece.
+	indivisible bool
+
+	mu       sync.Mutex
+	used     int64
+	accounts map[string]int64
+	tokens   map[string]map[string]int64 // of members, by account and client
+}
+
+func newQuota(name string, limit int64) *quota {
+	return &quota{name: name, Limit: limit, accounts: map[string]int64{}, tokens: map[string]map[string]int64{}}
+}
+
+// acquire gives n units to a client, if it can have them. It never waits.
+func (q *quota) acquire(client string, n int64) bool {
+	account, shared := accountOf(client)
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	had, free := q.accounts[account], q.Limit-q.used-n
+	allows := func(had int64) bool {
+		left, own := free-had-n, q.tokens[account][client] // left counts twice: a unit taken is also one less that is free
+		return left >= 0 && (own == 0 || q.indivisible || 2*(own+n) <= left)
+	}
+	if free < 0 || had > 0 && !allows(had) && !allows(had-q.excess(account, client)) {
+		return false
+	}
+	q.used += n
+	q.accounts[account] += n
+	if shared {
+		if q.tokens[account] == nil {
+			q.tokens[account] = map[string]int64{}
+		}
+		q.tokens[account][client] += n
+	}
+	return true
+}
+
+// excess returns by how much a large request has taken another token of an account beyond its part. That does not count
+// against this client, or one token could shut out the others after all.
+func (q *quota) excess(account, client string) (most int64) {
+	for other, n := range q.tokens[account] {
+		if other != client {
+			most = max(most, n-q.Limit/4)
+		}
+	}
+	return most
+}
+
+// release returns n units that the client has acquired.
+func (q *quota) release(client string, n int64) {
+	account, shared := accountOf(client)
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	q.used -= n
+	if tokens := q.tokens[account]; shared {
+		if tokens[client] -= n; tokens[client] == 0 {
+			delete(tokens, client)
+		}
+	}
+	if q.accounts[account] -= n; q.accounts[account] == 0 {
+		delete(q.accounts, account)
+	}
+}
+
+// Used returns how many units all clients hold.
+func (q *quota) Used() int64 {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	return q.used
+}
+
+// full returns the answer for a client that gets nothing.
+func (q *quota) full(what string) *problem { return busy(what).because(q.name) }
+
+// reservation is what one request has taken from a quota. While it has anything, its connection
+// counts as served.
+type reservation struct {
+	of     *quota
+	client string
+	conn   *conn
+	n      int64
+}
+
+func (q *quota) reserve(w *reply) *reservation {
+	return &reservation{of: q, client: w.client, conn: w.conn}
+}
+
+func (r *reservation) acquire(n int64) bool {
+	if !r.of.acquire(r.client, n) {
+		return false
+	}
+	if r.n == 0 {
+		r.conn.addSeats(1)
+	}
+	r.n += n
+	return true
+}
+
+// release returns everything.
+func (r *reservation) release() {
+	if r.n > 0 {
+		r.of.release(r.client, r.n)
+		r.conn.addSeats(-1)
+		r.n = 0
+	}
+}

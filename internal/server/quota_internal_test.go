@@ -1,0 +1,67 @@
+package server
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"abad/internal/access"
+	"abad/internal/pace"
+)
+
+func tokenOfBob(i int) string {
+	return new(Server).clientOf(access.Grant{Member: "bob", Name: "billing", Claims: access.Claims{Terms: access.Terms{Issued: int64(i)}}})
+}
+
+// However a token fills a quota, its member's next token finds room, and all of them leave room for others.
+func TestTokensShareTheirMembersRoom(t *testing.T) {
+	for name, c := range map[string]struct {
+		q            *quota
+		piece        int64
+		first, total int64
+	}{
+		"one by one":     {newQuota("", 64), 1, 16, 32},
+		"a large answer": {newQuota("", 64), 32, 32, 40},
+		"a large body":   {newIncomingBodies(64).quota, 1, 32, 40},
+	} {
+		fill := func(client string, piece int64) (n int64) {
+			for c.q.acquire(client, piece) {
+				n += piece
+			}
+			return n
+		}
+		first, second := fill(tokenOfBob(0), c.piece), fill(tokenOfBob(1), 1)
+		for i := range 50 {
+			fill(tokenOfBob(2+i), 1)
+		}
+		if first != c.first || second < 4 || c.q.Used() != c.total {
+			t.Errorf("%s: the first gets %d, the second %d, and all %d", name, first, second, c.q.Used())
+		}
+	}
+}
+
+func TestOneTokenLeavesSealedValuesToItsMember(t *testing.T) {
+	s, now := sealers{buckets: map[string]pace.Bucket{}}, time.Now()
+	var taken []int
+	for i := range 3 {
+		n := 0
+		for _, ok := s.charge(tokenOfBob(i), 1, now); ok; _, ok = s.charge(tokenOfBob(i), 1, now) {
+			n++
+		}
+		taken = append(taken, n)
+	}
+	if fmt.Sprint(taken) != "[600 600 0]" {
+		t.Errorf("the tokens get %v", taken)
+	}
+}
+
+func TestAMembersTokensTakeBoundedMemory(t *testing.T) {
+	p := parts{}
+	p.add("heavy", 1000, 0)
+	for i := range access.MaxGrants {
+		p.add(tokenOfBob(i), 1, int64(1000+i))
+	}
+	if len(p) != access.MaxGrants || p["heavy"] == 0 {
+		t.Errorf("%d tokens are remembered, the heaviest with %v", len(p), p["heavy"])
+	}
+}
