@@ -147,7 +147,7 @@ func tokenCommand() *cli.Command {
 			{
 				Name: "remove", Usage: "revoke a token", UsageText: "abad token remove --home DIR NAME",
 				Description: "Revokes the token called NAME on this node, including for requests that are in progress. A member\n" +
-					"token that this member has issued is revoked on all nodes, even while its own node is down.\n\n" +
+					"token that this member has issued is revoked on all nodes, even while some of them are down.\n\n" +
 					"Example:\n   abad token remove --home cluster/node0 billing",
 				Flags:  []cli.Flag{homeFlag()},
 				Action: removeToken,

@@ -82,7 +82,9 @@ func TestTokensOfAMemberTakeTurnsOnFullLinks(t *testing.T) {
 		time.Sleep(2 * time.Second)
 		began := time.Now()
 		for range 10 {
-			s.want(post(modest), 200, "")
+			if w := post(modest); w.Code != 200 {
+				t.Fatalf("%d %s", w.Code, w.Body)
+			}
 		}
 		if took := time.Since(began); took > 6*time.Second {
 			t.Errorf("its ten values take %v", took)
