@@ -13,6 +13,7 @@ import (
 	"abad/acs"
 	"abad/bft"
 	"abad/coin"
+	"abad/internal/accusation"
 	"abad/internal/codec"
 	"abad/internal/decision"
 	"abad/internal/testnet"
@@ -124,5 +125,23 @@ func TestLinksOnTheWire(t *testing.T) {
 	down, _, err := askLinks(t.Context(), testnet.Always(codec.Marshal(report{Links: []Link{{Micros: 7}, {}}}), nil), 1, 2)
 	if err != nil || down[0].Micros != 0 {
 		t.Errorf("a link that is down has a round-trip time: %+v, %v", down, err)
+	}
+}
+
+// After a membership change, a number is another member's.
+func TestAnAccusationFollowsTheKey(t *testing.T) {
+	book := accusation.Open("")
+	era := func(keys ...byte) *Faults {
+		c := net.Config{Log: slog.New(slog.DiscardHandler)}
+		for _, key := range keys {
+			c.Peers = append(c.Peers, net.Peer{Key: []byte{key}})
+		}
+		f := newFaults(c)
+		f.Keep(book, nil)
+		return f
+	}
+	era('a', 'b', 'c', 'd').Record(bft.Fault{Peer: 2, Why: rbc.ErrConflict})
+	if f := era('a', 'c', 'd'); f.Accused(1) != 1 || f.Accused(2) != 0 {
+		t.Errorf("%d faults of the liar, and %d of the member with its former number", f.Accused(1), f.Accused(2))
 	}
 }
