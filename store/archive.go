@@ -5,6 +5,8 @@ import (
 	"encoding/binary"
 	"errors"
 	"maps"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -26,6 +28,8 @@ const (
 	// archivedName is the meta record with the number of archived records.
 	archivedName = "\x00archived"
 	archiveKind  = 'a'
+	// suspectFile exists after both copies have lost a record. It makes a start read the archive, so that it sees the damage too.
+	suspectFile = "SUSPECT"
 )
 
 func isLasting(key []byte) bool {
@@ -76,12 +80,20 @@ type archive struct {
 func (s *Store) Archived() bool { return s.archive.count.Load() > 0 }
 
 func (s *Store) loadArchive() error {
-	count, err := s.records.get(namedKey(archivedName))
-	if err == nil {
-		s.archive.count.Store(binary.BigEndian.Uint64(count))
-		s.archive.written.Store(binary.BigEndian.Uint64(count))
+	data, err := s.records.get(namedKey(archivedName))
+	if err != nil {
+		return unlessNotFound(err)
 	}
-	return unlessNotFound(err)
+	count := binary.BigEndian.Uint64(data)
+	s.archive.count.Store(count)
+	s.archive.written.Store(count)
+	if s.readOnly || !isThere(s.dir, suspectFile) {
+		return nil
+	}
+	if err := s.eachArchived(0, count, func(uint64, entry) error { return nil }); err != nil {
+		return err
+	}
+	return s.remove(suspectFile)
 }
 
 // archiveDue reports whether lasting records are worth a move, if some more weight comes.
@@ -205,6 +217,9 @@ func (s *Store) rescue(lost int, number uint64) ([]byte, error) {
 	got, err := s.archive.copies[1-lost].get(archiveKind, number)
 	if errors.Is(err, ErrDamaged) {
 		got, err = s.archive.copies[lost].get(archiveKind, number) // it may lack only its slot
+	}
+	if errors.Is(err, ErrDamaged) && !s.readOnly {
+		_ = os.WriteFile(filepath.Join(s.dir, suspectFile), nil, 0o600) // or the next read finds it again
 	}
 	return got.data, s.checkOwn([]byte{metaKey}, err)
 }

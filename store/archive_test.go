@@ -199,5 +199,11 @@ func TestADamagedArchive(t *testing.T) {
 		if !errors.Is(err, ErrDamaged) || !strings.Contains(err.Error(), "archive/000000000000.seg") || s.Err() == nil {
 			t.Errorf("%s in both copies: %v", what, err)
 		}
+		s.Close()
+		if _, err := Open(dir, Options{Log: quiet}); !errors.Is(err, ErrDamaged) {
+			t.Errorf("%s in both copies, at the next start: %v", what, err)
+		}
+		must(t, copySparse(segment(from, 1), segment(dir, 1)))
+		o.check(t, open(t, dir, Options{unsynced: true}), "with a copy put back")
 	}
 }

@@ -23,7 +23,7 @@ const unfinishedFile = "UNFINISHED"
 // ownNames are the names of the store's files and directories, except for badger's and the numbered ones.
 var ownNames = []string{
 	headFile, redoFile, redoFile + ".new", filesDir, blocksDir, namesDir, valuesDir, notesDir, beaconsDir, hashesDir, restoringDir,
-	archiveDir, archiveDir + copySuffix, spareDir,
+	archiveDir, archiveDir + copySuffix, suspectFile, spareDir,
 	oldDir, oldDir + movingSuffix, oldDir + stagedSuffix, oldMarkFile, "CLOSED",
 }
 
