@@ -237,7 +237,7 @@ func (n *Node) canGoOn(why error) bool {
 	case errors.Is(why, ErrNoDescriptors), system.OutOfDescriptors(n.store.Err()):
 		return system.HasDescriptors(spareDescriptors)
 	case n.store.Err() != nil: // it cannot even prune, but opening it again needs no room
-		return room > store.RoomNone || !n.config.Retain.All() && time.Since(n.head.Created()) > reopenPause
+		return room > store.RoomLow || (room > store.RoomNone || !n.config.Retain.All()) && time.Since(n.head.Created()) > reopenPause
 	case errors.Is(why, ErrDiskFull):
 		return room == store.RoomAmple
 	}

@@ -161,7 +161,7 @@ func (n *Node) restore() error {
 	}
 	if err = n.driver.restore(); err == nil {
 		n.restored.Store(true)
-		err = n.checkRoom()
+		err = cmp.Or(n.store.Err(), n.checkRoom())
 	}
 	if err == nil && !n.driver.replica.Past().New {
 		err = n.driver.resume()

@@ -5,6 +5,7 @@ import (
 	"crypto/rand"
 	"crypto/sha256"
 	"encoding/binary"
+	"errors"
 	"slices"
 	"sync/atomic"
 
@@ -60,7 +61,11 @@ func newStamper(s *store.Store, key []byte) (*stamper, error) {
 	rand.Read(id[:])
 	runs = append(runs, run{ID: binary.BigEndian.Uint64(id[:]), Writes: s.Transactions(), Height: s.Height()})
 	runs = runs[max(0, len(runs)-maxRuns):]
-	return &stamper{store: s, key: key, runs: runs}, s.SetMeta(runsMeta, codec.Marshal(runs))
+	err := s.SetMeta(runsMeta, codec.Marshal(runs))
+	if errors.Is(err, store.ErrFailed) { // it takes no other writes either, so the node can only halt and serve readers
+		err = nil
+	}
+	return &stamper{store: s, key: key, runs: runs}, err
 }
 
 // stampKey is known to this node alone, so one stamp is proof. It changes with the era, because what a node has said
