@@ -118,7 +118,7 @@ func (s *Store) corruptIf(c Corruption, err error) error {
 	return err
 }
 
-// name logs the file with some damage.
+// name logs the file, if an error is damage.
 func (s *Store) name(err error) {
 	d, is := err.(damage)
 	if !is {

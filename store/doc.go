@@ -11,9 +11,9 @@
 // # Files
 //
 // What is decided is appended once to segments (segment.go, log.go), and large batches to files of their own (files.go). What is
-// small and changes is in badger, and in a file from which badger is filled again whenever it is in doubt (records.go). An index
-// leads from digests to blocks (hashes.go). So no index has anything that the other files lack, and a start reads nothing that
-// grows with the log. README.md lists the files.
+// small and changes is in a file and its copy, from which each start fills badger (records.go). Outcomes go on from there to an archive
+// (archive.go). An index leads from digests to blocks, and from names to outcomes (hashes.go). So no index has anything that the other
+// files lack, and a start reads nothing that grows with the log. README.md lists the files.
 //
 // # Writes
 //
@@ -32,13 +32,15 @@
 // return [ErrFailed] with the cause. A node that continued with a hole in its journal
 // could contradict itself.
 //
-// Opening a store, small writes and pruning (prune.go) need no free space.
+// Opening a store, small writes and pruning (prune.go) need no free space. Where the file system copies on write, they take it
+// from what the store has held back (spare.go).
 //
 // # Damage
 //
-// Each record has a checksum (frame.go). A block, a certificate, a batch or a list of names that is damaged or missing is an
+// Each record has a checksum (frame.go), and a page that cannot be read counts as changed (unreadable.go).
+// A block, a certificate, a batch or a list of names that is damaged or missing is an
 // [ErrCorrupt], and the store goes on until [Store.Repair] brings a good copy. Journal and meta records exist nowhere else. If
-// one of them is lost, the store fails with [ErrDamaged]. Of a store that was not closed, the last write can be damaged without
+// both copies of one are lost, the store fails with [ErrDamaged]. Of a store that was not closed, the last write can be damaged without
 // notice, because that looks like a crash.
 //
 // # Earlier formats

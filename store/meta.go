@@ -61,6 +61,7 @@ func (s *Store) Meta(name string) (data []byte, err error) {
 
 // Metas calls fn for all records whose names begin with prefix, ordered by name. If fn
 // returns an error, Metas stops and returns it. The data is valid during the call.
+// If the prefix can be that of an outcome, it reads all that are archived: see [Store.Archived].
 func (s *Store) Metas(prefix string, fn func(name string, data []byte) error) error {
 	return s.calls.do(func() error {
 		v, err := s.view(namedKey(prefix))

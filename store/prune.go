@@ -15,7 +15,7 @@ import (
 )
 
 // Pruning raises a mark, which takes one small write. The upkeep then deletes files and makes holes in others. None of this needs
-// free space.
+// free space, beyond the [spare].
 
 // The names of the meta records with the marks. Up to these blocks, the batches, the names, and the blocks themselves are dropped.
 const (

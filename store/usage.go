@@ -13,7 +13,7 @@ import (
 
 // Usage is the disk space that the store uses, in bytes.
 type Usage struct {
-	Tree   int64 // blocks, certificates, names, and the indexes
+	Tree   int64 // blocks, certificates, names, the archive of outcomes, and the indexes
 	Recent int64 // the redo log, and the journal and other records that change
 	Values int64 // batches
 	Other  int64

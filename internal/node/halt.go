@@ -97,7 +97,7 @@ func (n *Node) checkOneLog() error {
 func (n *Node) checkRoom() error {
 	room, err := n.store.Room()
 	if err == nil && room < store.RoomEnough {
-		return syscall.ENOSPC
+		return fmt.Errorf("%w, or too little under a quota", syscall.ENOSPC)
 	}
 	return nil // the store notices if its directory is gone
 }

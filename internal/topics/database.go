@@ -30,7 +30,7 @@ var (
 )
 
 // database is LevelDB behind a buffer of writes. It has no files before the first flush. Badger will not do here: the index
-// needs its tables merged, and package store says why badger must not.
+// must be on disk, and package store says why badger must not be.
 type database struct {
 	dir     string
 	options *opt.Options
