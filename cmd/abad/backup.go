@@ -257,7 +257,7 @@ func inspect(c *cli.Context) error {
 			fmt.Fprintf(c.App.ErrWriter, "%d of %d blocks\n", done, of)
 		}
 	})
-	if err = errors.Join(err, h.ChownStore()); err != nil {
+	if err != nil {
 		return err
 	}
 	if c.Bool("json") {

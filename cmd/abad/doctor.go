@@ -95,7 +95,6 @@ func readStore(ctx context.Context, h *home.Home) (found, do string, err error) 
 			errors.New("it is missing, although the node has run before")
 	}
 	r, err := offline.Inspect(ctx, h.Data(), member.Keys(h.Roster), nil)
-	err = errors.Join(err, h.ChownStore())
 	if err == nil && len(r.Problems) > 0 {
 		err = fmt.Errorf("%w: %s", store.ErrDamaged, r.Problems[0])
 	}

@@ -166,8 +166,7 @@ func lookAtStore(h *home.Home, ended bft.Ended) (offline.StoreState, error) {
 	if !there || err != nil {
 		return offline.StoreState{Silent: !h.First}, err
 	}
-	st, err := offline.CheckStore(h.Data(), ledger.Config{Cluster: h.Roster.Cluster, Roster: h.Roster.Hash(), Ended: ended}, h.First)
-	return st, errors.Join(err, h.ChownStore())
+	return offline.CheckStore(h.Data(), ledger.Config{Cluster: h.Roster.Cluster, Roster: h.Roster.Hash(), Ended: ended}, h.First)
 }
 
 // reopenHome moves the home of a stopped node to another era.

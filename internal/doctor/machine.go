@@ -3,10 +3,11 @@ package doctor
 import (
 	"errors"
 	"fmt"
+	"io/fs"
 	"math"
 	"os"
-	"path/filepath"
 	"slices"
+	"syscall"
 	"time"
 
 	"abad/internal/badgerdir"
@@ -77,9 +78,15 @@ func (e *examination) disk() {
 		}
 	}
 	took, err := timeSync(dir)
-	switch {
+	const mount = "run abad doctor as the node's user, and check the mount"
+	switch readOnly := errors.Is(err, fs.ErrPermission) || errors.Is(err, syscall.EROFS); {
+	case readOnly && !e.running && !e.locked:
+		e.warn("disk", "unless this is a copy, "+mount, "%s is read-only: no node can run there", dir)
+		return
+	case errors.Is(err, errors.ErrUnsupported):
+		e.ok("disk", "an fsync cannot be timed here without changing the home; see the metric abad_store_sync_seconds")
 	case err != nil:
-		e.fail("disk", "run abad doctor as the node's user, and check the mount", "cannot write there: %v", err)
+		e.fail("disk", mount, "cannot write there: %v", err)
 	case took > slowSync:
 		e.warn("disk", "put the store on a dedicated SSD; every vote waits for an fsync", "an fsync takes %v", took.Round(10*time.Microsecond))
 	default:
@@ -110,14 +117,13 @@ func (e *examination) disk() {
 // the slowest usable disk.
 const syncs = 15
 
-// timeSync returns the median time of a small write with a sync. It deletes its file
-// afterwards.
+// timeSync returns the median time of a small write with a sync.
 func timeSync(dir string) (median time.Duration, err error) {
-	f, err := os.CreateTemp(dir, ".doctor-")
+	f, err := unnamedFile(dir)
 	if err != nil {
 		return 0, err
 	}
-	defer func() { err = errors.Join(err, f.Close(), os.Remove(filepath.Clean(f.Name()))) }()
+	defer func() { err = errors.Join(err, f.Close()) }()
 	block := make([]byte, 4<<10)
 	var times []time.Duration
 	for range syncs {

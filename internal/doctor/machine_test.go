@@ -2,6 +2,7 @@ package doctor
 
 import (
 	"context"
+	"errors"
 	"os"
 	"strings"
 	"testing"
@@ -12,7 +13,7 @@ import (
 // Timing the disk leaves no file behind.
 func TestTimeSyncLeavesNothing(t *testing.T) {
 	dir := t.TempDir()
-	if took, err := timeSync(dir); err != nil || took <= 0 {
+	if took, err := timeSync(dir); !errors.Is(err, errors.ErrUnsupported) && (err != nil || took <= 0) {
 		t.Fatalf("%v, %v", took, err)
 	}
 	if left, err := os.ReadDir(dir); err != nil || len(left) > 0 {

@@ -30,7 +30,7 @@ type StoreState struct {
 // is [ledger.ErrEra] if the store has blocks that are not in this log, or [ErrLaterEra]. first says
 // that the node has never run in the current era.
 func CheckStore(dir string, rules ledger.Config, first bool) (st StoreState, err error) {
-	s, err := store.Open(dir, WithConversion(store.Options{}))
+	s, err := store.Open(dir, WithConversion(store.Options{ReadOnly: true}))
 	if err != nil {
 		return st, err
 	}

@@ -48,7 +48,7 @@ const maxProblems = 1000
 // does. keys are those of the cluster. Inspect calls
 // progress after each block. When ctx ends, it closes the store and returns the cause.
 func Inspect(ctx context.Context, dir string, keys logstore.Keys, progress func(done, of uint64)) (Report, error) {
-	s, err := store.Open(dir, WithConversion(store.Options{}))
+	s, err := store.Open(dir, WithConversion(store.Options{ReadOnly: true}))
 	if err != nil {
 		return Report{}, err
 	}
