@@ -161,7 +161,7 @@ func (f *trouble) keepAway(list []*process) (comeBack func()) {
 // gap keeps the follower down until the nodes have pruned what it needs next. Half the time it then gets the archive as a source.
 func (f *trouble) gap() {
 	start := f.hold(down, f.follower)
-	f.fills = false
+	f.fills = f.follower.damaged // it may need the archive for repairs
 	f.tellSources()
 	if f.outgrow(f.futureBlock()) {
 		f.total[gaps]++

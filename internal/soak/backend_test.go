@@ -13,6 +13,7 @@ import (
 
 	"abad/internal/proctest"
 	"abad/internal/soak/knobs"
+	"abad/internal/soak/machine"
 	"abad/net/nettest"
 )
 
@@ -23,6 +24,7 @@ type backend interface {
 	start(*process) run
 	setKnobs(*process, knobs.Knobs)
 	leaveFree(p *process, bytes int64) error
+	disk(*process) *machine.Disk
 	// setTrap returns nil if the back end cannot stop a daemon at an event.
 	setTrap(m moment, among []*process) trap
 	close() error
@@ -35,6 +37,8 @@ type run interface {
 	setFrozen(bool)
 	// standsStill reports whether a freeze has taken effect.
 	standsStill() bool
+	// struck reports whether a write or a sync was made to fail.
+	struck() bool
 	ended() <-chan struct{}
 	wait() error
 }
@@ -102,6 +106,7 @@ func (k *kernel) leaveFree(p *process, free int64) error {
 	return exec.Command("mount", "-o", fmt.Sprint("remount,size=", size), "--options-source", "disable", "none", p.home).Run()
 }
 
+func (*kernel) disk(*process) *machine.Disk     { return new(machine.Disk) }
 func (*kernel) setTrap(moment, []*process) trap { return nil }
 
 func (k *kernel) close() (err error) {
@@ -114,6 +119,7 @@ func (k *kernel) close() (err error) {
 // child is the run of a real process. A signal fails only if it has just ended.
 type child struct{ *proctest.Process }
 
+func (child) struck() bool             { return false }
 func (c child) kill()                  { c.Kill() }
 func (c child) stop()                  { c.Signal(syscall.SIGTERM) }
 func (c child) ended() <-chan struct{} { return c.Ended }

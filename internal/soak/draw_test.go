@@ -24,6 +24,7 @@ func drawPlan(seed uint64) plan {
 	p.drawNodes(r, n)
 	p.drawLoad(r)
 	p.drawRounds(r)
+	p.drawDiskErrors()
 	return p
 }
 

@@ -49,6 +49,10 @@ var faults = []fault{
 	changeFault,
 	departureFault,
 	outageFault,
+	badPagesFault,
+	followerPagesFault,
+	shortWritesFault,
+	failedSyncsFault,
 	{name: "gap", weight: 1, part: "follower", inject: (*trouble).gap, only: plan.allPrune},
 	{name: "moving freeze", weight: 2, part: "scheduler", inject: (*trouble).freeze},
 	{name: "partition", weight: 3, part: "links", inject: (*trouble).partition},
@@ -176,10 +180,10 @@ func (f *trouble) stopInOrder(list []*process) {
 		p.run.stop()
 		select {
 		case <-p.run.ended():
-			err := p.run.wait()
-			if p.run = nil; err != nil {
+			if err := p.run.wait(); err != nil {
 				f.ended(p, err)
 			}
+			p.run = nil
 		case <-time.After(time.Until(late)):
 			p.kill()
 		}

@@ -10,6 +10,7 @@ import (
 	"sync"
 	"testing"
 
+	"abad/internal/proctest"
 	"abad/internal/sim/mutants"
 )
 
@@ -57,6 +58,31 @@ var hostPatches = []mutants.Patch{
 	before("internal/node/transfer/received.go", "if err := t.download(", "_ = knobs.Here().Reach(knobs.Download)"),
 	before("internal/node/transfer/transfer.go", "m.Begun = true", "_ = knobs.Here().Reach(knobs.Install)"),
 	before("internal/node/tick.go", "d.head.SetEraEnd(end, next)", "if end == last.Header.Epoch { _ = knobs.Here().Reach(knobs.LastBlock) }"),
+}
+
+// osPatches let a [machine.Disk] see each read, write and sync of package os, also those of libraries.
+func osPatches(t *testing.T) []mutants.Patch {
+	goroot := strings.TrimSpace(proctest.Output(t, exec.Command("go", "env", "GOROOT")))
+	file := must(filepath.Rel(must(filepath.Abs("../..")), filepath.Join(goroot, "src/os/file_posix.go")))
+	transfer := func(call string, op byte, at string) mutants.Patch {
+		return mutants.Patch{File: file, Old: call, New: fmt.Sprintf(
+			"b, failure := intercept(%q, f.name, f.pfd.Sysfd, b, %s); %s; if failure != nil { err = failure }", op, at, call)}
+	}
+	return []mutants.Patch{
+		before(file, "func syscallMode(", "var intercept = func(_ byte, _ string, _ int, b []byte, _ int64) ([]byte, error) { return b, nil }"),
+		transfer("n, err = f.pfd.Read(b)", 'r', "-1"),
+		transfer("n, err = f.pfd.Pread(b, off)", 'r', "off"),
+		transfer("n, err = f.pfd.Write(b)", 'w', "-1"),
+		transfer("n, err = f.pfd.Pwrite(b, off)", 'w', "off"),
+		before(file, "if e := f.pfd.Fsync();", `if _, e := intercept('s', f.name, f.pfd.Sysfd, nil, 0); e != nil { return f.wrapErr("sync", e) }`),
+	}
+}
+
+// diskPatches send the one write that bypasses package os through it.
+var diskPatches = []mutants.Patch{
+	{File: "store/host_linux.go", Old: "n, err = unix.Pwritev(int(f.Fd()), pieces, at)", New: `var all []byte
+		for _, piece := range pieces { all = append(all, piece...) }
+		n, err = f.WriteAt(append(wholePages(len(all))[:0], all...), at)`},
 }
 
 // The daemon of a trial accepts these for retain and retain_headers.

@@ -139,9 +139,7 @@ func (t *trial) supervise() {
 	for _, p := range t.processes {
 		p.wasAway = p.wasAway || p.down > 0 || p.frozen > 0
 		if p.run != nil && pace.Closed(p.run.ended()) {
-			err := p.run.wait()
-			p.run = nil
-			t.ended(p, err)
+			t.ended(p, p.run.wait())
 		}
 		if p.down > 0 {
 			p.kill()
@@ -167,12 +165,18 @@ func (p *process) kill() {
 
 // ended judges a process that has ended by itself.
 func (t *trial) ended(p *process, err error) {
+	struck := p.run != nil && p.run.struck()
+	p.run = nil
 	if p.role == departed || p.leaves && logSays(t.t, p.daemon, "this node is no longer a member") {
 		p.down++
 		return
 	}
 	t.note("%s has ended: %v", p.name, err)
 	p.wasAway = true
+	if struck && err != nil {
+		t.checkRun(p, nil)
+		return
+	}
 	t.checkRun(p, cmp.Or(err, errors.New("exit status 0")))
 }
 

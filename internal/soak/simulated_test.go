@@ -78,6 +78,9 @@ func usualEvents() []string {
 	for _, e := range []knobs.Event{knobs.Write, knobs.Frame, knobs.Pruning, knobs.Download, knobs.Install, knobs.LastBlock} {
 		want = append(want, faultsAt(e))
 	}
+	if runtime.GOOS == "linux" {
+		want = append(want, badPage, shortWrite, failedSync)
+	}
 	for _, f := range faults {
 		want = append(want, f.name)
 	}

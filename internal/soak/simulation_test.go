@@ -57,6 +57,7 @@ func (s *simulation) locked(do func()) {
 
 func (s *simulation) provide(p *process)                  { s.leaveFree(p, diskSize) }
 func (s *simulation) setKnobs(p *process, to knobs.Knobs) { s.locked(func() { s.knobs[p] = to }) }
+func (s *simulation) disk(p *process) *machine.Disk       { return s.world.Disk(p.home) }
 func (*simulation) close() error                          { return nil }
 
 // leaveFree changes only what the daemon is told. Its writes succeed.
@@ -94,6 +95,7 @@ type simulatedRun struct {
 	log *os.File
 }
 
+func (r simulatedRun) struck() bool           { return r.Struck() }
 func (r simulatedRun) stop()                  { r.Stop() }
 func (r simulatedRun) ended() <-chan struct{} { return r.Ended() }
 func (r simulatedRun) wait() error            { return r.Wait() }

@@ -176,6 +176,9 @@ func (t *trial) newFollower(name string, first home.Roster, retain retention) *p
 	d := &daemon{home: dir, url: fmt.Sprint("http://127.0.0.1:", port)}
 	t.nodes = append(t.nodes, d)
 	p := t.adopt(d, name, settings{Role: follower, Retain: retain}, -1, "")
+	if t.follower == nil && slices.ContainsFunc(t.Rounds, func(r round) bool { return r.has(followerPagesFault) }) {
+		p.Scrub = followerScrub
+	}
 	t.configure(p)
 	t.must(os.WriteFile(p.rosterFile(), first.Encode(), 0o600))
 	return p
@@ -327,6 +330,9 @@ func (t *trial) awaitAll() {
 		_, err := t.follower.fresh.Fresh(ctx)
 		return err
 	})
+	if t.follower.rotten {
+		t.awaitScrub(t.follower)
+	}
 	t.checkLogs()
 	for _, p := range t.processes {
 		p.joins, p.recovering, p.rotten, p.rolledBack, p.wasAway = false, false, false, false, false

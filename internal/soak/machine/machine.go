@@ -1,5 +1,5 @@
 // Package machine runs programs as goroutines under package synctest, and treats them as a kernel treats processes: each has
-// sockets and a directory, and can be frozen and killed. It knows nothing of abad.
+// sockets and a directory, and can be frozen and killed. Its disk can fail. The package knows nothing of abad.
 package machine
 
 import (
@@ -27,6 +27,7 @@ type World struct {
 	Outside *Machine
 
 	machines sync.Map // by the labels of their goroutines
+	disks    sync.Map // by their directories
 	started  atomic.Int64
 
 	mu        sync.Mutex
@@ -39,8 +40,12 @@ type World struct {
 func NewWorld(route Route) *World {
 	w := &World{route: route, sockets: map[netip.AddrPort][]*socket{}, listeners: map[netip.AddrPort]*listener{}}
 	w.Outside = w.newMachine(nil)
+	takeFiles(w)
 	return w
 }
+
+// takeFiles makes package os call [World.Intercept], in a build that can.
+var takeFiles = func(*World) {}
 
 // Machine is one run of a program.
 type Machine struct {
@@ -48,6 +53,8 @@ type Machine struct {
 
 	world     *World
 	dir, link string // the program knows only the link, so a kill can take the directory from it
+	disk      *Disk
+	struck    atomic.Bool
 	cancel    context.CancelFunc
 	ended     chan struct{}
 	err       error
@@ -81,7 +88,7 @@ func (w *World) Current() *Machine {
 // Start runs a program with a directory. Profiles and stack traces show the name.
 func (w *World) Start(name, dir string, owner any, program func(ctx context.Context, dir string) error) (*Machine, error) {
 	m := w.newMachine(owner)
-	m.dir, m.link = dir, fmt.Sprint(dir, ".run", w.started.Add(1))
+	m.disk, m.dir, m.link = w.Disk(dir), dir, fmt.Sprint(dir, ".run", w.started.Add(1))
 	if err := os.Symlink(dir, m.link); err != nil {
 		return nil, err
 	}
@@ -91,6 +98,9 @@ func (w *World) Start(name, dir string, owner any, program func(ctx context.Cont
 		defer close(m.ended)
 		w.machines.Store(labels(), m)
 		m.err = program(ctx, m.link)
+		if !m.isKilled() {
+			m.disk.dropCache()
+		}
 		m.cutOff()
 	})
 	return m, nil
@@ -140,6 +150,7 @@ func (m *Machine) Proceed() error {
 func (m *Machine) Kill() error {
 	m.Freeze()
 	synctest.Wait()
+	m.disk.dropCache()
 	remains := m.link + ".killed"
 	if err := errors.Join(os.Rename(m.dir, remains), os.Remove(m.link), os.Symlink(remains, m.link)); err != nil {
 		return err
@@ -154,6 +165,12 @@ func (m *Machine) Kill() error {
 		os.RemoveAll(remains)
 	}()
 	return nil
+}
+
+func (m *Machine) isKilled() bool {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return m.killed
 }
 
 // cutOff closes all sockets, and refuses new ones.
