@@ -6,6 +6,7 @@ import (
 	"maps"
 	"math/rand/v2"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -109,12 +110,10 @@ func (f *trouble) noteDiskError(what string, p *process, name, detail string) {
 // kindOf returns the directory of a file within the store, or else its name without numbers.
 func kindOf(name string) string {
 	kind, _, _ := strings.Cut(strings.TrimPrefix(name, "data/"), "/")
-	if ext := filepath.Ext(kind); strings.ContainsAny(kind, "0123456789") && ext != "" {
-		return "*" + ext
-	}
-	kind, _, _ = strings.Cut(strings.Replace(kind, "topic-", "topic ", 1), "-")
-	return kind
+	return numbers.ReplaceAllString(kind, "*")
 }
+
+var numbers = regexp.MustCompile(`[0-9]+|[A-Z2-7]{26}`)
 
 // awaitScrub wants a copy to check all its files, and to repair what it finds.
 func (t *trial) awaitScrub(p *process) {
