@@ -189,8 +189,8 @@ func (f file) readFrame(at int64, kind byte, number uint64) (h frame, data []byt
 	return h, data, nil
 }
 
-// scan visits the frames with valid heads between two offsets, and reports whether there was nothing else. It does not check
-// the data, which is valid during the call.
+// scan visits the frames with valid heads between two offsets, and reports whether there was nothing else. Their data may
+// be wrong, and is valid during the call.
 func (f file) scan(at, end int64, visit func(at int64, h frame, data []byte) error) (whole bool, err error) {
 	in := bufio.NewReaderSize(io.NewSectionReader(lenient(f), at, end-at), 256<<10)
 	var data []byte
@@ -212,6 +212,10 @@ func (f file) scan(at, end int64, visit func(at int64, h frame, data []byte) err
 			if err := visit(at, h, data[frameHead:]); err != nil {
 				return false, err
 			}
+		}
+		if err == nil && !h.holds(data[frameHead:]) { // after a write that was cut short, the next frames begin inside it
+			data, whole = data[:frameHead], false
+			in.Reset(io.NewSectionReader(lenient(f), at+frameHead, end-at-frameHead))
 		}
 		at += int64(len(data))
 	}

@@ -113,7 +113,7 @@ func kindOf(name string) string {
 	return numbers.ReplaceAllString(kind, "*")
 }
 
-var numbers = regexp.MustCompile(`[0-9]+|[A-Z2-7]{26}`)
+var numbers = regexp.MustCompile(`[A-Z2-7]{26}|[0-9]+`)
 
 // awaitScrub wants a copy to check all its files, and to repair what it finds.
 func (t *trial) awaitScrub(p *process) {
