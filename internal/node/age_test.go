@@ -2,6 +2,7 @@ package node
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"log/slog"
 	"runtime"
@@ -15,6 +16,7 @@ import (
 	"abad/internal/codec"
 	"abad/internal/decision"
 	"abad/internal/outcome"
+	"abad/internal/tier"
 	"abad/store"
 )
 
@@ -41,6 +43,46 @@ func (c *cluster) giveOutcomes(i, votes, agreements int) {
 		}
 		return cmp.Or(err, s.SetMetas(records))
 	})
+}
+
+// A start reads only the newest results: it does not notice that an older one, which it lists, is nonsense.
+func TestAStartReadsNoOldResults(t *testing.T) {
+	tier.Slow(t)
+	const votes = 20_000 // with their outcomes, enough for an archive
+	c := newCluster(t, 1)
+	c.giveOutcomes(0, votes, 0)
+	c.start(0)
+	eventually(t, "the archive", c.nodes[0].store.Archived)
+	c.vote("new", true, 0)
+	c.outcome(within(t), "new", 0)
+	if err := c.nodes[0].Outcomes.PruneDecision(within(t), oldName(2)); err != nil {
+		t.Fatal(err)
+	}
+	c.kill(0)
+	c.change(0, func(s *store.Store) error {
+		overruled := oldResult(3)
+		overruled.Value = false
+		return errors.Join(s.SetMeta("decided/"+oldName(0), []byte("nonsense")), s.SetMeta("decided/"+overruled.Name, codec.Marshal(overruled)))
+	})
+	want := func(from int, names ...string) {
+		t.Helper()
+		list, total, err := c.nodes[0].Outcomes.Decisions(within(t), from, len(names))
+		if err != nil || total != votes || !slices.EqualFunc(list, names, func(st decision.Status, name string) bool {
+			return st.Name == name && st.State == decision.Done && st.Value
+		}) {
+			t.Errorf("from %d: %+v of %d, %v; want %q of %d", from, list, total, err, names, votes)
+		}
+	}
+	c.start(0)
+	want(1, oldName(1), oldName(3), oldName(4))
+	want(votes-2, oldName(votes-1), "new")
+	c.outcome(within(t), oldName(3), 0)
+	for range 2 {
+		want(1, oldName(1), oldName(4))
+		want(votes-2, "new", oldName(3))
+		c.kill(0)
+		c.start(0)
+	}
 }
 
 // A node searches its store once for outcomes from before rules 2. After that it hands over only those that it has found.

@@ -83,7 +83,7 @@ func New(c Config) *Service {
 	s := &Service{conf: c, peers: c.Peers, head: c.Head, store: c.Store, keys: c.Keys, records: &recordQueue{wake: make(chan struct{}, 1)}}
 	s.decider = &Decider{
 		peers: c.Peers, replica: c.Replica, store: c.Store, changed: &c.Head.Changed, fail: c.Fail,
-		newest:   newest{store: c.Store, archived: func() bool { return false }, keep: c.Keep},
+		newest:   newest{store: c.Store, archived: c.Store.Archived, keep: c.Keep},
 		journals: map[string]uint64{}, next: FirstJournal, awaited: map[string]int{},
 	}
 	s.agreer = &agreer{store: c.Store, lost: head.ErrStopped, captures: map[*capture]bool{}}
