@@ -55,7 +55,7 @@ type UseLog struct{}
 // Logged says that the archive has a result from the log. The machine then sees to its certificate.
 type Logged struct{ Name string }
 
-// Listed has the names of results in the archive, the oldest first, for [Machine.List]. It comes before [Known].
+// Listed has the names of results in the archive, the oldest first, for [Machine.List]. They are older than all others.
 type Listed struct{ Names []string }
 
 // Known is a result from an earlier run, or one that a peer has proved.
@@ -179,7 +179,7 @@ func (m *Machine) Input(in In) (Step, error) {
 	case Logged:
 		m.logged(&s, in.Name)
 	case Listed:
-		m.order = append(m.order, in.Names...)
+		m.listed(in.Names)
 	case Known:
 		m.known(&s, in.Result)
 	case Prune:
@@ -365,6 +365,14 @@ func (m *Machine) known(s *Step, r Result) {
 	if !m.replaying {
 		s.Emit(Certified{r})
 	}
+}
+
+func (m *Machine) listed(names []string) {
+	names = slices.DeleteFunc(slices.Clone(names), func(name string) bool {
+		_, done := m.done[name]
+		return done || m.named[name] != nil // the log has overruled it
+	})
+	m.order = append(names[max(0, len(names)-max(0, m.cfg.Keep-len(m.order))):], m.order...)
 }
 
 func (m *Machine) close(i *instance) {

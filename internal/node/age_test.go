@@ -45,18 +45,29 @@ func (c *cluster) giveOutcomes(i, votes, agreements int) {
 	})
 }
 
-// A start reads only the newest results: it does not notice that an older one, which it lists, is nonsense.
+// A start reads only the newest results: it does not notice that an older one is nonsense, before or after it knows their names.
 func TestAStartReadsNoOldResults(t *testing.T) {
 	tier.Slow(t)
 	const votes = 20_000 // with their outcomes, enough for an archive
 	c := newCluster(t, 1)
 	c.giveOutcomes(0, votes, 0)
+	c.change(0, func(s *store.Store) error {
+		if !s.Archived() {
+			t.Fatal("the store has no archive")
+		}
+		return s.SetMeta("decided/broken", []byte("nonsense"))
+	})
 	c.start(0)
-	eventually(t, "the archive", c.nodes[0].store.Archived)
 	c.vote("new", true, 0)
 	c.outcome(within(t), "new", 0)
 	if err := c.nodes[0].Outcomes.PruneDecision(within(t), oldName(2)); err != nil {
 		t.Fatal(err)
+	}
+	if err := c.nodes[0].store.DropMeta("decided/broken"); err != nil {
+		t.Fatal(err)
+	}
+	if _, total, err := c.nodes[0].Outcomes.Decisions(within(t), 0, 1); err != nil || total != votes {
+		t.Fatalf("%d decisions, %v", total, err)
 	}
 	c.kill(0)
 	c.change(0, func(s *store.Store) error {
@@ -132,21 +143,28 @@ func (l *longest) Observe(seconds float64) {
 }
 
 // BenchmarkAge measures a node with many outcomes: the time from its start to its first block, its live heap then, and its longest
-// write to the journal during b.N values and a vote for every tenth. Give it -benchtime 30000x.
+// write to the journal during b.N values and a vote for every tenth. Give it -benchtime 10000x.
 func BenchmarkAge(b *testing.B) {
 	for _, count := range []int{50_000, 500_000} {
 		b.Run(fmt.Sprint(count), func(b *testing.B) {
 			c, journal := newCluster(b, 1), new(longest)
 			c.confs[0].Log = slog.New(slog.DiscardHandler)
 			c.giveOutcomes(0, count/2, count/2)
-			var starts []time.Duration
-			for k := range 10 {
+			start := func(k int) time.Duration {
 				c.kill(0)
 				c.nodes[0] = nil
 				began := time.Now()
 				c.start(0)
 				c.submitAll(k, k+1, 0)
-				starts = append(starts, time.Since(began))
+				return time.Since(began)
+			}
+			first := start(0)
+			if _, _, err := c.nodes[0].Outcomes.Decisions(b.Context(), 0, 1); err != nil { // so later starts read the list
+				b.Fatal(err)
+			}
+			starts := make([]time.Duration, 9)
+			for k := range starts {
+				starts[k] = start(1 + k)
 			}
 			var memory runtime.MemStats
 			runtime.GC()
@@ -155,7 +173,7 @@ func BenchmarkAge(b *testing.B) {
 			c.kill(0)
 			c.confs[0].Observers.Journal = journal
 			c.start(0)
-			for k := len(starts); b.Loop(); k++ {
+			for k := 1 + len(starts); b.Loop(); k++ {
 				if _, err := c.nodes[0].Mempool.Submit(b.Context(), value(k)); err != nil {
 					b.Fatal(err)
 				}
@@ -164,7 +182,7 @@ func BenchmarkAge(b *testing.B) {
 				}
 			}
 			c.kill(0)
-			b.ReportMetric(milliseconds(starts[0]), "ms/upgrade") // the first start looks for the newest results
+			b.ReportMetric(milliseconds(first), "ms/first-start")
 			slices.Sort(starts)
 			b.ReportMetric(milliseconds(starts[len(starts)/2]), "ms/start")
 			b.ReportMetric(float64(memory.HeapAlloc)/1e6, "MB/heap")

@@ -9,6 +9,7 @@ import (
 	"abad/internal/decision"
 	"abad/internal/node/head"
 	"abad/internal/outcome"
+	"abad/internal/pace"
 )
 
 // Vote casts this node's vote on a name. When it returns, the vote is durable. A new node first
@@ -88,7 +89,18 @@ func (s *Service) WaitDecision(ctx context.Context, name string) (decision.Statu
 // skips the first ones, as many as from says. Of the others the last [decision.MaxKept] are in the
 // list, and [Service.Decision] knows them all.
 func (s *Service) Decisions(ctx context.Context, from, limit int) (list []decision.Status, total int, err error) {
-	if err = s.conf.Do(ctx, func() { list, total = s.conf.Replica.Decisions().List(from, limit) }); err != nil {
+	var partial bool
+	err = s.conf.Do(ctx, func() {
+		list, total = s.conf.Replica.Decisions().List(from, limit)
+		partial = s.decider.newest.partial
+	})
+	if err == nil && partial {
+		pace.Wake(s.listWanted)
+		if err = s.head.Await(ctx, s.listComplete); err == nil {
+			return s.Decisions(ctx, from, limit)
+		}
+	}
+	if err != nil {
 		return nil, 0, err
 	}
 	for i, st := range list {

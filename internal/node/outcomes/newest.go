@@ -2,8 +2,10 @@ package outcomes
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"slices"
+	"time"
 
 	"abad/internal/codec"
 	"abad/internal/decision"
@@ -20,6 +22,7 @@ const (
 
 // newest has the names of the newest results, so that a start need not read all results to find them. It is stored only
 // once the store has an archive. Until then there are few results, and release 0.4.0 may add some without it.
+// An archive from a backup or a state transfer has no pages. Its results are searched when a client first lists them.
 type newest struct {
 	store    *store.Store
 	archived func() bool // [store.Store.Archived]
@@ -30,6 +33,9 @@ type newest struct {
 	last    uint64  // the number of the last result
 	stored  bool    // the store has pages, so it must get all changes
 	unsaved []*page // an empty one that is not the last is to be deleted
+
+	partial bool            // it lacks the results from before the start, and is not stored
+	removed map[string]bool // since their search has begun; otherwise nil
 }
 
 type page struct {
@@ -40,7 +46,7 @@ type page struct {
 
 func (p *page) meta() string { return fmt.Sprintf("%s%016x", newestMeta, p.Place) }
 
-// load reads the pages, or else all results. It writes nothing, because the disk may be full.
+// load reads the pages, or the results if they are few. It writes nothing, because the disk may be full.
 func (n *newest) load() error {
 	err := n.store.Metas(newestMeta, func(meta string, data []byte) error {
 		p := new(page)
@@ -50,17 +56,24 @@ func (n *newest) load() error {
 		n.pages, n.count, n.last, n.stored = append(n.pages, p), n.count+len(p.Names), p.Last, true
 		return nil
 	})
-	if err == nil && !(n.stored && n.archived()) { // pages without an archive come from a backup
-		err = n.rebuild()
-	}
-	if err == nil {
+	switch {
+	case err != nil:
+		return err
+	case !n.archived(): // pages without an archive come from a backup
+		names, last, err := n.search(context.Background())
+		n.replace(names, last)
+		return err
+	case n.stored:
 		n.trim()
+	default:
+		n.partial, n.last = true, uint64(max(0, time.Now().UnixMicro())) // above the numbers so far, which only give the order
 	}
-	return err
+	return nil
 }
 
-// rebuild reads all results. Those without a number are older than all others.
-func (n *newest) rebuild() error {
+// search reads all results, and returns the newest names and the last number. Those without a number are older than all
+// others. It is safe on any goroutine.
+func (n *newest) search(ctx context.Context) (names []string, last uint64, err error) {
 	type numbered struct {
 		number uint64
 		name   string
@@ -74,13 +87,13 @@ func (n *newest) rebuild() error {
 			least = list[0].number
 		}
 	}
-	err := n.store.Metas(decidedMeta, func(meta string, data []byte) error {
+	err = n.store.Metas(decidedMeta, func(meta string, data []byte) error {
 		var r decision.Result
 		if err := codec.Unmarshal(data, &r); err != nil {
 			return fmt.Errorf("stored result %q: %w", meta, err)
 		}
-		if n.last = max(n.last, r.Number); r.Number < least {
-			return nil
+		if last = max(last, r.Number); r.Number < least {
+			return ctx.Err()
 		}
 		closed, err := logstore.RawMeta(n.store, closedMeta+r.Name) // a crash can leave both
 		if closed == nil {
@@ -89,17 +102,38 @@ func (n *newest) rebuild() error {
 		if len(list) > 2*n.keep {
 			cut()
 		}
-		return err
+		return cmp.Or(err, ctx.Err())
 	})
 	cut()
+	for _, r := range list {
+		names = append(names, r.name)
+	}
+	return names, last, err
+}
+
+// replace begins anew with these names.
+func (n *newest) replace(names []string, last uint64) {
 	for _, p := range n.pages {
 		n.empty(p)
 	}
+	n.last = max(n.last, last)
 	n.turnPage()
-	for _, r := range list {
-		n.add(r.name)
+	for _, name := range names {
+		n.add(name)
 	}
-	return err
+	n.trim()
+}
+
+// complete takes in what a search has found, and returns the names that were lacking.
+func (n *newest) complete(found []string, last uint64) (older []string) {
+	recent := n.names()
+	for _, name := range recent {
+		n.removed[name] = true
+	}
+	older = slices.DeleteFunc(found, func(name string) bool { return n.removed[name] })
+	n.partial, n.removed = false, nil
+	n.replace(slices.Concat(older, recent), last)
+	return older
 }
 
 // names returns the newest names, the oldest first.
@@ -131,6 +165,9 @@ func (n *newest) add(name string) {
 }
 
 func (n *newest) remove(name string) {
+	if n.removed != nil {
+		n.removed[name] = true
+	}
 	for _, p := range n.pages {
 		if at := slices.Index(p.Names, name); at >= 0 {
 			p.Names, n.count = slices.Delete(p.Names, at, at+1), n.count-1
@@ -175,7 +212,7 @@ func (n *newest) change(p *page) {
 
 // due reports whether the store lacks something.
 func (n *newest) due() bool {
-	if !n.stored && n.archived() {
+	if !n.stored && !n.partial && n.archived() {
 		n.stored, n.unsaved = true, slices.Clone(n.pages)
 	}
 	return len(n.unsaved) > 0
@@ -194,5 +231,23 @@ func (n *newest) save(reasons ...store.Meta) error {
 		}
 	}
 	n.unsaved = nil
+	return err
+}
+
+// completeList searches the results once a client wants a list that is partial.
+func (s *Service) completeList(ctx context.Context) error {
+	select {
+	case <-s.listWanted:
+	case <-ctx.Done():
+		return nil
+	}
+	n := &s.decider.newest
+	if s.conf.Do(ctx, func() { n.removed = map[string]bool{} }) != nil {
+		return nil // the node is stopping
+	}
+	found, last, err := n.search(ctx)
+	if err == nil && s.conf.Do(ctx, func() { s.decider.Inform(decision.Listed{Names: n.complete(found, last)}) }) == nil {
+		close(s.listComplete)
+	}
 	return err
 }

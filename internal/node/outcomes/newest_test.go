@@ -38,6 +38,18 @@ func (l *lister) restart() {
 	l.must(l.load())
 }
 
+// find completes a partial list. meanwhile comes after the search has read the store.
+func (l *lister) find(meanwhile func()) {
+	if !l.partial || l.storedPages() > 0 {
+		l.t.Fatalf("the start has found %q", l.names())
+	}
+	l.removed = map[string]bool{}
+	found, last, err := l.search(l.t.Context())
+	l.must(err)
+	meanwhile()
+	l.complete(found, last)
+}
+
 func result(name string, number uint64) store.Meta {
 	return store.Meta{Name: decidedMeta + name, Data: codec.Marshal(decision.Result{Name: name, Number: number})}
 }
@@ -96,6 +108,7 @@ func TestRestoredEqualsRanThroughNewest(t *testing.T) {
 		}
 		l.must(l.store.FilterMetas(func(name string, _ []byte) (bool, error) { return name[0] != newestMeta[0], nil }))
 		l.restart()
+		l.find(func() {})
 		l.want(all[len(all)-keep:]...)
 	}
 }
@@ -107,16 +120,34 @@ func TestResultsOfAnEarlierReleaseAreListed(t *testing.T) {
 	l.must(l.store.SetMetas([]store.Meta{result("a", 3)}))
 	l.archive = true
 	l.restart()
+	l.find(func() {})
 	l.want("b", "a")
 
 	l.must(l.save())
 	l.archive = false // it has restored a backup
-	l.must(errors.Join(l.store.SetMetas([]store.Meta{result("z", 4)}), l.store.DropMeta(decidedMeta+"a")))
+	l.must(errors.Join(l.store.SetMetas([]store.Meta{result("z", l.last+1)}), l.store.DropMeta(decidedMeta+"a")))
 	l.restart()
 	l.decide("y")
 	l.archive = true
 	l.restart()
-	if l.want("z", "y"); l.last != 5 || l.storedPages() != 1 {
-		t.Errorf("result %d, and %d pages", l.last, l.storedPages())
+	if l.want("z", "y"); l.storedPages() != 1 {
+		t.Errorf("%d pages", l.storedPages())
 	}
+}
+
+func TestResultsChangeDuringTheSearch(t *testing.T) {
+	l := newLister(t, 10)
+	l.decide("e", "pruned", "d")
+	l.archive = true
+	l.restart()
+	l.decide("c")
+	l.restart()
+	l.decide("b")
+	l.find(func() {
+		l.remove("pruned")
+		l.decide("a")
+	})
+	l.must(l.save())
+	l.restart()
+	l.want("e", "d", "c", "b", "a")
 }

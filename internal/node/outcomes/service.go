@@ -76,11 +76,15 @@ type Service struct {
 	decider  *Decider
 	agreer   *agreer
 	records  *recordQueue
+
+	listWanted   chan struct{} // capacity 1: wakes [Service.completeList]
+	listComplete chan struct{} // closed when that has ended
 }
 
 // New serves [peers.AskOutcome]. It reads nothing yet, see [Service.Open].
 func New(c Config) *Service {
 	s := &Service{conf: c, peers: c.Peers, head: c.Head, store: c.Store, keys: c.Keys, records: &recordQueue{wake: make(chan struct{}, 1)}}
+	s.listWanted, s.listComplete = make(chan struct{}, 1), make(chan struct{})
 	s.decider = &Decider{
 		peers: c.Peers, replica: c.Replica, store: c.Store, changed: &c.Head.Changed, fail: c.Fail,
 		newest:   newest{store: c.Store, archived: c.Store.Archived, keep: c.Keep},
@@ -130,6 +134,7 @@ func (s *Service) Open() error {
 func (s *Service) Run(ctx context.Context) error {
 	tasks, ctx := errgroup.WithContext(ctx)
 	tasks.Go(func() error { return s.conf.Retry(ctx, s.ReadLog) })
+	tasks.Go(func() error { return s.completeList(ctx) })
 	for _, task := range s.protocol.tasks() {
 		tasks.Go(func() error { return task(ctx) })
 	}
