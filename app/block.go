@@ -192,7 +192,6 @@ func (m *Machine) endBlock(era uint64) error {
 func (m *Machine) write(more func() (key string, value []byte)) error {
 	m.at.Version++
 	u := m.db.atomically(m.at.Version)
-	defer u.cancel()
 	set := func(key string, value []byte) {
 		if err := m.put(u, key, value); err != nil {
 			m.state.fail(err)
@@ -214,8 +213,7 @@ func (m *Machine) write(more func() (key string, value []byte)) error {
 	if err != nil {
 		return fmt.Errorf("the state cannot be written: %w", err)
 	}
-	m.renew()
-	return nil
+	return m.renew()
 }
 
 // put writes a changed entry, and changes sum and size with it. A write has each key only once.

@@ -2,9 +2,9 @@ package app
 
 import (
 	"bytes"
-	"encoding/binary"
 	"errors"
 	"fmt"
+	"io/fs"
 	"log/slog"
 	"math/rand/v2"
 	"net/http"
@@ -16,7 +16,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/dgraph-io/badger/v4"
+	"github.com/syndtr/goleveldb/leveldb/util"
 
 	"abad/api"
 	"abad/bft"
@@ -99,36 +99,40 @@ func told(t *testing.T, m *Machine) map[string]string {
 	return all
 }
 
-// specimen is a state with two tables and a write-ahead log, as a crash leaves it, and what its machine tells.
+// specimen is a state with two tables and a journal, as a crash leaves it, and what its machine tells.
 type specimen struct {
-	files map[string][]byte // without the zeros at the end of logs
-	sizes map[string]int64
+	files map[string][]byte
 	truth map[string]string
 }
 
 func newSpecimen(t *testing.T) *specimen {
-	s, dir := &specimen{files: map[string][]byte{}, sizes: map[string]int64{}}, t.TempDir()
+	dir := t.TempDir()
 	for _, blocks := range []int{2, 4} {
 		m := open(t, tally{}, Config{Dir: dir})
 		check(t, errors.Join(applyAll(t, m, crowdedLog[:blocks]), m.Close()))
 	}
 	m := open(t, tally{}, Config{Dir: dir})
 	check(t, applyAll(t, m, crowdedLog[:storedBlocks]))
-	for _, e := range must(os.ReadDir(dir)) {
-		if !e.IsDir() {
-			data := must(os.ReadFile(filepath.Join(dir, e.Name())))
-			s.files[e.Name()], s.sizes[e.Name()] = data[:min(len(data), len(bytes.TrimRight(data, "\x00"))+16)], int64(len(data))
+	return &specimen{filesIn(dir), told(t, m)}
+}
+
+// filesIn returns the files under dir that have bytes, by their paths in it.
+func filesIn(dir string) map[string][]byte {
+	files := map[string][]byte{}
+	fs.WalkDir(os.DirFS(dir), ".", func(name string, _ fs.DirEntry, _ error) error {
+		if data, _ := os.ReadFile(filepath.Join(dir, name)); len(data) > 0 {
+			files[name] = data
 		}
-	}
-	s.truth = told(t, m)
-	return s
+		return nil
+	})
+	return files
 }
 
 func (s *specimen) copy(t *testing.T) (dir string) {
 	dir = t.TempDir()
 	for name, data := range s.files {
 		path := filepath.Join(dir, name)
-		check(t, errors.Join(os.WriteFile(path, data, 0o600), os.Truncate(path, s.sizes[name])))
+		check(t, errors.Join(os.MkdirAll(filepath.Dir(path), 0o700), os.WriteFile(path, data, 0o600)))
 	}
 	return dir
 }
@@ -174,10 +178,14 @@ func flip(t *testing.T, path string, at int, bits byte) {
 // One byte changes in any file, while the host is stopped, or in a table while it runs.
 func TestAChangedByte(t *testing.T) {
 	tier.Slow(t)
-	s := newSpecimen(t)
+	t.Run("this release", func(t *testing.T) { changeBytes(t, newSpecimen(t)) })
+	t.Run("badger", func(t *testing.T) { changeBytes(t, oldSpecimen(t, true)) })
+}
+
+func changeBytes(t *testing.T, s *specimen) {
 	var names, tables []string
 	for name := range s.files {
-		if names = append(names, name); filepath.Ext(name) == ".sst" {
+		if names = append(names, name); filepath.Ext(name) == ".ldb" {
 			tables = append(tables, name)
 		}
 	}
@@ -185,7 +193,7 @@ func TestAChangedByte(t *testing.T) {
 	slices.Sort(tables)
 	first, until := tier.Seed(t, 1), time.Now().Add(tier.Hunt(t))
 	for seed := first; (seed < first+48 || time.Now().Before(until)) && !t.Failed(); seed++ {
-		r, running, among := rand.New(rand.NewPCG(seed, 1)), seed%2 == 0, names
+		r, running, among := rand.New(rand.NewPCG(seed, 1)), seed%2 == 0 && tables != nil, names
 		if running {
 			among = tables
 		}
@@ -208,28 +216,37 @@ func TestAChangedByte(t *testing.T) {
 			if running {
 				s.honest(t, m)
 				check(t, m.Close())
+				if m, err := Open(tally{}, m.config); err == nil { // a filter is not needed
+					for what, answer := range told(t, m) {
+						if want := s.truth[strings.Replace(what, "before", "after", 1)]; answer != want {
+							t.Fatalf("%s: %.200s, want %.200s", what, answer, want)
+						}
+					}
+					check(t, errors.Join(m.db.failure(), m.Close()))
+					return
+				}
 			}
 			s.heals(t, dir)
 		})
 	}
 }
 
-// A merge gives a changed byte a good checksum. What is left is a record that is wrong, gone, older or new.
-func TestDamageThatBadgerDoesNotSee(t *testing.T) {
+// A record is wrong, gone, older or new, in a file with good checksums.
+func TestDamageThatNoFileShows(t *testing.T) {
 	tier.Slow(t)
 	s := newSpecimen(t)
 	count := ofApp + "count/user1"
-	for name, change := range map[string]func(*badger.Txn, *Machine) error{
-		"a wrong value": func(txn *badger.Txn, m *Machine) error { return txn.Set([]byte(count), []byte("77")) },
-		"a lost key":    func(txn *badger.Txn, m *Machine) error { return txn.Delete([]byte(count)) },
-		"a new key":     func(txn *badger.Txn, m *Machine) error { return txn.Set([]byte(count+"x"), []byte("1")) },
-		"an older value": func(txn *badger.Txn, m *Machine) error {
+	for name, change := range map[string]func(*Machine){
+		"a wrong value": func(m *Machine) { overwrite(t, m, count, []byte("77")) },
+		"a lost key":    func(m *Machine) { overwrite(t, m, count, nil) },
+		"a new key":     func(m *Machine) { overwrite(t, m, count+"x", []byte("1")) },
+		"an older value": func(m *Machine) {
 			then := m.db.at(m.at.Points[1].Version)
 			defer then.Discard()
-			return txn.Set([]byte(markKey), must(then.get(markKey)))
+			overwrite(t, m, markKey, must(then.get(markKey)))
 		},
-		"a lost statement": func(txn *badger.Txn, m *Machine) error { return txn.Delete([]byte(numbered(ofStatements, 0))) },
-		"a lost progress":  func(txn *badger.Txn, m *Machine) error { return txn.Delete([]byte(progressKey)) },
+		"a lost statement": func(m *Machine) { overwrite(t, m, numbered(ofStatements, 0), nil) },
+		"a lost progress":  func(m *Machine) { overwrite(t, m, progressKey, nil) },
 	} {
 		t.Run(name, func(t *testing.T) {
 			dir := s.copy(t)
@@ -237,11 +254,7 @@ func TestDamageThatBadgerDoesNotSee(t *testing.T) {
 			if m.state.stored(count) == nil {
 				t.Fatal("there is no such record")
 			}
-			txn := m.db.records.NewTransactionAt(m.at.Version, true)
-			check(t, errors.Join(change(txn, m), txn.CommitAt(m.at.Version, nil)))
-			if name != "a lost progress" && name != "an older value" && s.honest(t, m) { // the next block would replace these
-				t.Error("the running machine notices nothing")
-			}
+			change(m)
 			check(t, m.Close())
 			if m, err := Open(tally{}, m.config); !errors.Is(err, ErrDamaged) {
 				if t.Error("opened: ", err); err == nil {
@@ -249,29 +262,28 @@ func TestDamageThatBadgerDoesNotSee(t *testing.T) {
 				}
 			}
 			s.heals(t, dir)
-			if len(must(filepath.Glob(filepath.Join(dir, damagedDir, "*.sst")))) == 0 {
+			if len(must(filepath.Glob(filepath.Join(dir, damagedDir, recordsDir, "*.ldb")))) == 0 {
 				t.Error("the damaged state is not kept")
 			}
 		})
 	}
 }
 
-// lose takes a record from one of the databases.
-func lose(t *testing.T, db *badger.DB, version uint64, key string) {
-	txn := db.NewTransactionAt(version, true)
-	check(t, errors.Join(txn.Delete([]byte(key)), txn.CommitAt(version, nil)))
+// overwrite changes a record behind the machine's back.
+func overwrite(t *testing.T, m *Machine, key string, value []byte) {
+	out := changes{db: m.db}
+	out.setNewest(key, value)
+	check(t, out.write())
 }
 
-// Damage to the checksums, or to a version that only snapshots need, does not cost the state.
+// Damage to a version that only snapshots need does not cost the state.
 func TestDamageThatCostsNothing(t *testing.T) {
 	s := newSpecimen(t)
 	dir := s.copy(t)
 	m := open(t, tally{}, Config{Dir: dir})
-	lose(t, m.db.checksums, m.at.Version, markKey)
-	if _, err := m.mark(); !errors.Is(err, ErrDamaged) {
-		t.Error(err)
-	}
-	lose(t, m.db.records, m.at.Points[0].Version, markKey)
+	out := changes{db: m.db}
+	out.setReplaced(markKey, m.at.Points[0].Version+1, nil)
+	check(t, out.write())
 	check(t, m.Close())
 	m = open(t, tally{}, Config{Dir: dir})
 	if err := m.Snapshot(new(bytes.Buffer)); m.Height() != 129 || !errors.Is(err, ErrNoSnapshot) || !s.honest(t, m) {
@@ -284,10 +296,9 @@ func TestDamageToTheStateOfARelease(t *testing.T) {
 	s := newSpecimen(t)
 	for _, damaged := range []bool{false, true} {
 		m := open(t, tally{}, Config{Dir: s.copy(t)})
-		txn := m.db.records.NewTransactionAt(m.at.Version, true)
-		check(t, errors.Join(txn.Set([]byte(progressKey), m.state.stored(progressKey)), txn.CommitAt(m.at.Version, nil)))
+		overwrite(t, m, totalKey, nil)
 		if damaged {
-			lose(t, m.db.records, m.at.Version, ofApp+"count/user1")
+			overwrite(t, m, ofApp+"count/user1", nil)
 		}
 		check(t, m.Close())
 		m = hostIn(t, m.config.Dir).machine
@@ -301,25 +312,30 @@ func TestDamageToTheStateOfARelease(t *testing.T) {
 	}
 }
 
-// A panic of badger in a command is no refusal.
-func TestAPanicOfTheDatabase(t *testing.T) {
+// Damage that a command meets is no refusal.
+func TestDamageUnderACommand(t *testing.T) {
 	dir := t.TempDir()
 	m := open(t, tally{}, Config{Dir: dir})
 	c := applyOne(t, m, 1, "alice", `{"Add":1}`)
 	check(t, m.Close())
 	m = open(t, tally{}, m.config)
-	path := must(filepath.Glob(filepath.Join(dir, "*.sst")))[0]
-	// The first record begins with the length of what it shares with the one before, and that of the rest of its key.
-	if data := must(os.ReadFile(path)); binary.LittleEndian.Uint16(data) != 0 {
-		t.Fatalf("a table begins with % x", data[:4])
-	}
-	flip(t, path, 3, 0x80)
-	if _, err := m.Preview(c); !errors.Is(err, ErrDamaged) || !strings.Contains(err.Error(), "a table cannot be read") {
+	name := spoil(t, m)
+	if _, err := m.Preview(c); !errors.Is(err, ErrDamaged) || !strings.Contains(err.Error(), name) {
 		t.Error(err)
 	}
 	if _, _, err := m.Ask("all", nil); !errors.Is(err, ErrDamaged) {
 		t.Error(err)
 	}
+}
+
+// spoil puts all records into a new table, of which nothing is in the cache, and changes its first block.
+func spoil(t *testing.T, m *Machine) (name string) {
+	overwrite(t, m, ofResults+"none", nil)
+	check(t, m.db.records.CompactRange(util.Range{}))
+	tables := must(filepath.Glob(filepath.Join(m.db.dir, recordsDir, "*.ldb")))
+	path := tables[len(tables)-1]
+	flip(t, path, 3, 0x80)
+	return filepath.Base(path)
 }
 
 // Users are sent to another host, and this one ends. After its next start it reads the log again.
@@ -329,7 +345,7 @@ func TestAHostThatFindsDamage(t *testing.T) {
 	h, end, _ := seat.start(t)
 	reaches(t, h, 3)
 	rests(t, n)
-	lose(t, h.machine.db.records, h.machine.written().Version, numbered(ofHashes, 2))
+	spoil(t, h.machine)
 	answer := httptest.NewRecorder()
 	if h.ServeHTTP(answer, httptest.NewRequest(http.MethodGet, "/blocks/2", nil)); answer.Code != http.StatusServiceUnavailable {
 		t.Errorf("%d %s", answer.Code, answer.Body)

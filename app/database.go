@@ -1,6 +1,8 @@
 package app
 
 import (
+	"cmp"
+	"context"
 	"encoding/binary"
 	"errors"
 	"fmt"
@@ -9,11 +11,12 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
-	"sync"
 	"sync/atomic"
 
-	"github.com/dgraph-io/badger/v4"
-	"github.com/dgraph-io/badger/v4/options"
+	"github.com/syndtr/goleveldb/leveldb"
+	"github.com/syndtr/goleveldb/leveldb/filter"
+	"github.com/syndtr/goleveldb/leveldb/opt"
+	"github.com/syndtr/goleveldb/leveldb/storage"
 
 	"abad/internal/badgerdir"
 	"abad/internal/codec"
@@ -35,6 +38,7 @@ const (
 	ofHashes     = "h" // height modulo keptHashes: a stateHash
 	ofStatements = "s" // a number: what the host still has to say
 	progressKey  = "p" // a progress
+	totalKey     = "q" // see totalValue
 )
 
 // hashed reports whether the hash of the state covers a key.
@@ -95,35 +99,37 @@ type point struct {
 	Era     uint64 `cbor:"2,keyasint"`
 }
 
-// memTable limits a transaction to 15 percent: 1.2 MiB, or 12,000 entries. The largest has
-// commitAfter and one command more, with its result and what it says: 0.7 MiB.
-const memTable = 8 << 20
-
 // commitAfter is how much the commands of a block can write before it is committed, in
 // bytes. Tests make it small.
 var commitAfter = MaxWrites
 
 // formatFile is in the directory of a state that has another format than the first one. A newer release writes it
-// before anything else there, and it is read before badger changes any file.
+// before anything else there, and it is read before any file is changed.
 const formatFile = "format"
 
-// checksumsDir is in the directory of a state while that is open.
-const checksumsDir = "checksums"
+// recordsDir is in the directory of a state, and has the files of LevelDB. That uses no memory maps, so a quota or a bad
+// page is an error like any other, and it checks each block that it reads.
+const recordsDir = "records"
 
-// database has the records of a state, and their checksums: see records.go. One goroutine writes.
+// database has the records of a state: see records.go. One goroutine writes.
 type database struct {
-	dir                string
-	records, checksums *badger.DB // checksums is nil if the records are in memory
-	fail               func(error)
+	dir     string // "": in memory
+	log     *slog.Logger
+	unlock  func() error
+	files   storage.Storage
+	records *leveldb.DB
+	opened  atomic.Bool
 
-	total uint64   // of the checksums of the last version, but for that of the progress
-	lost  []uint64 // versions of points that cannot be read
+	broken context.Context // ends at the first error; the cause is that
+	fail   context.CancelCauseFunc
 
-	merging   sync.Mutex // see merges.go
-	tableLost atomic.Bool
+	newest atomic.Uint64 // no later version is being written
+	oldest uint64        // what earlier versions had is dropped
+	total  uint64        // of the checksums of the last version, but for that of the progress
+	lost   []uint64      // versions of points that cannot be read
 }
 
-func openDatabase(dir string, log *slog.Logger, fail func(error)) (d *database, err error) {
+func openDatabase(dir string, log *slog.Logger) (d *database, err error) {
 	if dir != "" {
 		text, err := os.ReadFile(filepath.Join(dir, formatFile))
 		if err == nil {
@@ -133,99 +139,115 @@ func openDatabase(dir string, log *slog.Logger, fail func(error)) (d *database, 
 			return nil, err
 		}
 	}
-	d = &database{dir: dir, fail: fail}
-	if err := d.open(badgerLog{log, fail}); err != nil {
-		return nil, errors.Join(fmt.Errorf("state in %q: %w", dir, err), d.close())
+	d = &database{dir: dir, log: log}
+	d.broken, d.fail = context.WithCancelCause(context.Background())
+	if err := d.open(); err != nil {
+		d.close() // it can only fail for the same reason
+		return nil, fmt.Errorf("state in %q: %w", dir, classify(err))
 	}
+	d.opened.Store(true)
 	return d, nil
 }
 
-func (d *database) open(log badgerLog) (err error) {
+func (d *database) open() (err error) {
 	if d.dir == "" {
-		d.records, err = openBadger("", log)
+		return d.openRecords()
+	}
+	if err := checkInodes(d.dir); errors.Is(err, ErrFull) {
 		return err
 	}
-	if err := checkInodes(d.dir); errors.Is(err, ErrFull) { // badger begins to merge at once
+	if err := os.MkdirAll(d.dir, 0o700); err != nil {
 		return err
 	}
-	if err := prepare(d.dir); err != nil && !errors.Is(err, fs.ErrNotExist) {
+	if d.unlock, err = badgerdir.Lock(d.dir); err != nil { // earlier releases take the same lock
 		return err
 	}
-	if d.records, err = d.openWatched(d.dir, log); err != nil {
-		return err
+	converted, err := d.convert()
+	if err == nil && !converted {
+		err = d.openRecords()
 	}
-	dir := filepath.Join(d.dir, checksumsDir)
-	if err := os.RemoveAll(dir); err != nil {
-		return err
+	if err == nil {
+		err = readTables(filepath.Join(d.dir, recordsDir))
 	}
-	if d.checksums, err = d.openWatched(dir, log); err != nil {
-		return err
+	if err == nil {
+		err = d.audit()
 	}
-	return d.audit()
-}
-
-func (d *database) close() (err error) {
-	if d.checksums != nil && !d.checksums.IsClosed() { // only while the records hold the lock of the directory
-		err = errors.Join(d.checksums.Close(), os.RemoveAll(filepath.Join(d.dir, checksumsDir)))
+	if err == nil {
+		return d.dropBadger()
 	}
-	if d.records != nil {
-		err = errors.Join(err, d.records.Close())
+	if converted { // give the room back
+		d.closeRecords()
+		err = errors.Join(err, os.RemoveAll(filepath.Join(d.dir, recordsDir)))
 	}
 	return err
 }
 
-// dropBefore lets badger drop what no version from this one on has.
-func (d *database) dropBefore(version uint64) {
-	d.records.SetDiscardTs(version)
-	if d.checksums != nil {
-		d.checksums.SetDiscardTs(version)
-	}
-}
+// openStorage is changed by tests.
+var openStorage = storage.OpenFile
 
-func (d *database) dropAll() error {
-	d.total, d.lost = 0, nil
-	if d.checksums == nil {
-		return d.records.DropAll()
-	}
-	return errors.Join(d.records.DropAll(), d.checksums.DropAll())
-}
-
-func openBadger(dir string, log badger.Logger) (*badger.DB, error) {
-	o := badger.DefaultOptions(dir).WithInMemory(dir == "")
-	o.Logger = log
-	o.SyncWrites = false // what a power cut takes back is in the log
-	o.ChecksumVerificationMode = options.OnTableRead
-	o.MemTableSize = memTable
-	o.NumMemtables = 2
-	o.NumCompactors = 2
-	o.ValueThreshold = 1 << 20 // no value is larger, so all are in the tree, which needs no garbage collection
-	o.ValueLogFileSize = 1 << 20
-	o.Compression = options.None
-	o.BlockCacheSize = 0
-	o.DetectConflicts = false // there is one writer
-	o.MetricsEnabled = false
-	db, err := badger.OpenManaged(o)
-	switch {
-	case err == nil:
-		return db, nil
-	case aboutKeys(err):
-		return nil, fmt.Errorf("%w: %s, or the start of a log: %.200q", ErrDamaged, badger.KeyRegistryFileName, err)
-	}
-	return nil, err
-}
-
-// aboutKeys reports whether badger wants keys to decrypt a state, which is never encrypted. It wraps errors as text.
-func aboutKeys(err error) bool {
-	return strings.Contains(err.Error(), badger.ErrEncryptionKeyMismatch.Error()) || strings.Contains(err.Error(), badger.ErrInvalidDataKeyID.Error())
-}
-
-// prepare removes what would keep badger from opening after a crash, and checks its files.
-func prepare(dir string) error {
-	unlock, err := badgerdir.Lock(dir)
-	if err != nil {
+func (d *database) openRecords() (err error) {
+	if d.dir == "" {
+		d.files = storage.NewMemStorage()
+	} else if d.files, err = openStorage(filepath.Join(d.dir, recordsDir), false); err != nil {
 		return err
 	}
-	return errors.Join(badgerdir.DropEmptyLogs(dir), checkFiles(dir), unlock())
+	records, err := leveldb.Open(&files{Storage: d.files, of: d}, &opt.Options{
+		Strict:                       opt.StrictAll &^ opt.StrictRecovery,
+		Compression:                  opt.NoCompression,
+		Filter:                       filter.NewBloomFilter(10),
+		OpenFilesCacheCapacity:       256,
+		DisableSeeksCompaction:       true,
+		DisableLargeBatchTransaction: true,    // one that fails keeps the library's locks
+		MaxManifestFileSize:          1 << 62, // a second one would lack the newest sequence number; each start begins anew
+	})
+	if err != nil {
+		return cmp.Or(d.failure(), err) // the library wraps some errors as text
+	}
+	d.records = records
+	return nil
+}
+
+func (d *database) closeRecords() (err error) {
+	if d.files == nil {
+		return nil
+	}
+	if d.records != nil {
+		if err = d.records.Close(); d.failure() != nil { // that was reported
+			err = nil
+		}
+	}
+	err = errors.Join(err, d.files.Close())
+	d.files = nil
+	return classify(err)
+}
+
+func (d *database) close() error {
+	err := d.closeRecords()
+	if d.unlock != nil {
+		err = errors.Join(err, d.unlock())
+		d.unlock = nil
+	}
+	return err
+}
+
+// failure returns the first error of the database, or nil.
+func (d *database) failure() error { return context.Cause(d.broken) }
+
+// dropAll begins anew, which needs no free space. Nobody may read meanwhile.
+func (d *database) dropAll() error {
+	if some, err := d.has(""); !some && err == nil {
+		return nil
+	}
+	d.total, d.oldest, d.lost = 0, 0, nil
+	d.newest.Store(0)
+	err := d.closeRecords()
+	if d.dir != "" {
+		err = errors.Join(err, os.RemoveAll(filepath.Join(d.dir, recordsDir))) // what a crash leaves is damaged
+	}
+	if err == nil {
+		err = d.openRecords()
+	}
+	return d.trouble(err)
 }
 
 // readProgress reads the progress at a version. It is zero in a new database.
@@ -248,30 +270,6 @@ func readProgress(db *database, version uint64) (p progress, err error) {
 func numbered(of string, n uint64) string {
 	return string(binary.BigEndian.AppendUint64([]byte(of), n))
 }
-
-// badgerLog passes badger's warnings and errors to slog. It also gives those to failed after which badger
-// can try again for ever, as when it cannot make a file.
-type badgerLog struct {
-	log    *slog.Logger
-	failed func(error)
-}
-
-func (l badgerLog) Errorf(format string, args ...any) {
-	text := strings.TrimSpace(fmt.Sprintf(format, args...))
-	l.log.Error("the database reports an error", "err", text)
-	l.failed(errors.New("the database has failed: " + text))
-}
-
-func (l badgerLog) Warningf(format string, args ...any) {
-	text := strings.TrimSpace(fmt.Sprintf(format, args...))
-	l.log.Warn("the database warns", "err", text)
-	if strings.Contains(text, "Compact FAILED") { // writes wait for it
-		l.failed(errors.New("the database has failed: " + text))
-	}
-}
-
-func (badgerLog) Infof(string, ...any)  {}
-func (badgerLog) Debugf(string, ...any) {}
 
 // unsaid has what the host is to attest. It stays in the database until the node has taken
 // it, so a crash in between loses nothing. After a crash, some can be said again.

@@ -8,10 +8,3 @@ func CommitAfterEach(t *testing.T) {
 	commitAfter = 0
 	t.Cleanup(func() { commitAfter = before })
 }
-
-// EndSoon has machines give up at once when their database has failed.
-func EndSoon(t *testing.T) {
-	before := endWithin
-	endWithin = 0
-	t.Cleanup(func() { endWithin = before })
-}

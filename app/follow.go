@@ -208,15 +208,14 @@ const (
 	lookWait = 5 * time.Second
 )
 
-// minFree is enough for what the host writes until it looks again. The database writes to memory
-// that the disk backs, so a full disk would end the process in the middle of something. Tests
-// change it.
+// minFree is enough for what the host writes until it looks again. It leaves room for the next start, and
+// for a node on the same disk. Tests change it.
 var minFree uint64 = 64 << 20
 
 // freeSpace is changed by tests.
 var freeSpace = system.FreeSpace
 
-// ErrFull means that the disk is nearly out of bytes or inodes.
+// ErrFull means that the disk is nearly out of bytes or inodes, or that a quota is used up.
 var ErrFull = errors.New("the disk is nearly full: start the host when there is free space")
 
 // checkFreeSpace looks whether there is room for so many bytes, and minFree besides, and whether there are enough inodes.

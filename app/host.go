@@ -68,6 +68,7 @@ type Host struct {
 	latest   atomic.Pointer[latest]
 	now      func() time.Time // tests change it
 	link     nodeLink
+	damage   error // for which the state was set aside
 }
 
 // NewHost opens the state. The caller must call [Host.Run] next.
@@ -87,7 +88,9 @@ func NewHost(a App, o Options) (*Host, error) {
 	}
 	conf := Config{Name: o.Name, Dir: o.Dir, RulesFrom: o.RulesFrom, Log: o.Log}
 	m, err := Open(a, conf)
+	var damage error
 	if errors.Is(err, ErrDamaged) {
+		damage = err
 		o.Log.Error("the host is restarting", "because", err, "kept_in", filepath.Join(o.Dir, damagedDir))
 		if err = setAside(o.Dir); err == nil {
 			m, err = Open(a, conf)
@@ -96,7 +99,7 @@ func NewHost(a App, o Options) (*Host, error) {
 	if err != nil {
 		return nil, err
 	}
-	h := &Host{options: o, machine: m, node: node, now: time.Now}
+	h := &Host{options: o, machine: m, node: node, damage: damage, now: time.Now}
 	h.waiting, h.live = newQuota(maxWaiting, maxOfUser), newQuota(maxLive, maxLive/2)
 	h.late, h.copying = newQuota(maxLate, maxLate/2), newQuota(maxCopying, maxCopying/2)
 	h.sending, h.thinking = newQuota(maxSending, maxSending/2), make(chan struct{}, maxThinking)
@@ -136,6 +139,9 @@ func (h *Host) run(ctx context.Context) error {
 	}
 	if ctx.Err() != nil {
 		err = nil
+	}
+	if err != nil && h.damage != nil && h.machine.Height() == 0 {
+		err = fmt.Errorf("%w; it had to begin anew, and keeps the old files in %s: %v", err, filepath.Join(h.options.Dir, damagedDir), h.damage)
 	}
 	h.link.set(false) // so that nobody waits for the next block
 	return errors.Join(err, h.machine.Close())

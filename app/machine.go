@@ -62,7 +62,6 @@ type Machine struct {
 	mu        sync.RWMutex
 	done      progress // as it is written
 	firstWake string   // of agenda, as it is written
-	readers   map[*state]uint64
 	using     sync.WaitGroup
 	closed    bool
 
@@ -78,15 +77,14 @@ func Open(a App, c Config) (*Machine, error) {
 	if c.Log == nil {
 		c.Log = slog.Default()
 	}
-	broken, fail := context.WithCancelCause(context.Background())
-	db, err := openDatabase(c.Dir, c.Log, fail)
+	db, err := openDatabase(c.Dir, c.Log)
 	if err != nil {
 		return nil, err
 	}
-	m := &Machine{app: a, config: c, db: db, broken: broken, readers: map[*state]uint64{}}
+	m := &Machine{app: a, config: c, db: db, broken: db.broken}
 	m.complaints.Period = time.Minute
 	err = m.reload()
-	if err == nil && m.at.Version == 0 && db.records.MaxVersion() > 0 { // a crash has left a part of a snapshot
+	if err == nil && m.at.Version == 0 { // a crash can have left a part of a snapshot
 		err = errors.Join(m.empty(), m.reload())
 	}
 	if err == nil {
@@ -137,8 +135,7 @@ func (m *Machine) reload() error {
 		return err
 	}
 	err = m.agenda.load(written)
-	m.renew()
-	return err
+	return cmp.Or(err, m.renew())
 }
 
 // bind says which cluster's log this is. The state of another one is refused.
@@ -157,23 +154,19 @@ func (m *Machine) bind(cluster string) error {
 func (m *Machine) cluster() string { return m.written().Cluster }
 
 // renew begins with the last version that is written.
-func (m *Machine) renew() {
+func (m *Machine) renew() error {
 	if m.state != nil {
 		m.state.txn.Discard()
 	}
 	m.state = newState(m.db.at(m.at.Version))
 	m.unsaid.list = nil
 	m.mu.Lock()
-	defer m.mu.Unlock()
 	m.done = m.at
 	if m.at.Version == m.at.Whole || m.firstWake == "" {
 		m.firstWake = m.agenda.first()
 	}
-	oldest := min(m.at.Points[1].Version, m.at.Whole)
-	for _, version := range m.readers {
-		oldest = min(oldest, version)
-	}
-	m.db.dropBefore(oldest)
+	m.mu.Unlock()
+	return m.db.dropBefore(min(m.at.Points[1].Version, m.at.Whole))
 }
 
 // ErrClosed means that the machine is closed.
@@ -195,11 +188,11 @@ func (m *Machine) use() error {
 // the reason.
 func (m *Machine) Close() error { return m.guard(m.close) }
 
-// endWithin is how long calls can take once the database has failed. Tests change it.
-var endWithin = 5 * time.Second
+// endWithin is how long calls can take once the database has failed.
+const endWithin = 5 * time.Second
 
-// guard calls run, which uses the database, and returns its error. On a disk without room for
-// another file, run can hang for ever. Then guard returns why the database has failed.
+// guard calls run, which uses the database, and returns its error. On a disk that fails,
+// run can hang for ever. Then guard returns why the database has failed.
 func (m *Machine) guard(run func() error) error {
 	err := pace.Within(m.broken.Done(), endWithin, run)
 	if errors.Is(err, pace.ErrStuck) {
@@ -213,7 +206,9 @@ func (m *Machine) close() error {
 	m.closed = true
 	m.mu.Unlock()
 	m.using.Wait()
-	m.state.txn.Discard()
+	if m.state != nil { // nil if the database has failed during a restore
+		m.state.txn.Discard()
+	}
 	return m.db.close()
 }
 
@@ -240,17 +235,11 @@ func (m *Machine) readAt(version func(progress) uint64, fn func(*state, progress
 		return err
 	}
 	defer m.using.Done()
-	m.mu.Lock()
+	m.mu.RLock()
 	at := m.done
 	s := newState(m.db.at(version(at)))
-	m.readers[s] = version(at)
-	m.mu.Unlock()
-	defer func() {
-		s.txn.Discard()
-		m.mu.Lock()
-		delete(m.readers, s)
-		m.mu.Unlock()
-	}()
+	m.mu.RUnlock()
+	defer s.txn.Discard()
 	return s.attempt(func() { fn(s, at) })
 }
 

@@ -9,9 +9,6 @@ import (
 	"log/slog"
 	"math/rand/v2"
 	"net/url"
-	"os"
-	"path/filepath"
-	"runtime"
 	"strings"
 	"testing"
 	"time"
@@ -264,36 +261,5 @@ func TestBadSnapshots(t *testing.T) {
 	}
 	if again := new(bytes.Buffer); other.Snapshot(again) != nil || !bytes.Equal(again.Bytes(), data) {
 		t.Error("the snapshot of a snapshot differs")
-	}
-}
-
-// If there is no room for another file, the database tries for ever to close. The machine gives up.
-func TestAStateThatCannotBeClosed(t *testing.T) {
-	app.EndSoon(t)
-	dir := t.TempDir()
-	m, err := app.Open(script{}, app.Config{Name: "test", Dir: dir, Log: slog.New(slog.DiscardHandler)})
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := m.Apply(context.Background(), app.Block{Height: 1}); err != nil {
-		t.Fatal(err)
-	}
-	table := func(n int) string { return filepath.Join(dir, fmt.Sprintf("%06d.sst", n)) }
-	for n := range 100 {
-		if err := os.Mkdir(table(n), 0o700); err != nil {
-			t.Fatal(err)
-		}
-	}
-	if err := m.Close(); err == nil || !strings.Contains(err.Error(), ".sst") {
-		t.Errorf("closed: %v", err)
-	}
-	for n := range 100 {
-		os.Remove(table(n))
-	}
-	for { // otherwise the process would have to end
-		if _, err := os.Stat(filepath.Join(dir, "LOCK")); err != nil {
-			break
-		}
-		runtime.Gosched()
 	}
 }

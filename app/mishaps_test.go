@@ -3,16 +3,11 @@ package app
 import (
 	"bytes"
 	"errors"
-	"log/slog"
 	"math"
 	"net/http/httptest"
 	"net/url"
-	"os"
-	"path/filepath"
 	"testing"
 	"time"
-
-	"github.com/dgraph-io/badger/v4"
 
 	"abad/api"
 	"abad/bft"
@@ -167,46 +162,6 @@ func TestFullDisk(t *testing.T) {
 	}
 }
 
-// Badger only warns when it cannot merge tables, and tries again for ever.
-func TestTablesThatCannotBeMerged(t *testing.T) {
-	for text, fails := range map[string]bool{
-		"[Compactor: 1] LOG Compact FAILED with error: open 000007.sst: input/output error": true,
-		"Block cache might be too small": false,
-	} {
-		var failed error
-		badgerLog{slog.New(slog.DiscardHandler), func(err error) { failed = err }}.Warningf("%s", text)
-		if (failed != nil) != fails {
-			t.Errorf("%s: %v", text, failed)
-		}
-	}
-}
-
-// A host is killed while badger creates or deletes a log, which is empty for that moment.
-func TestEmptyLogFiles(t *testing.T) {
-	conf := Config{Name: "tally", Dir: t.TempDir()}
-	m, err := Open(tally{}, conf)
-	if err != nil {
-		t.Fatal(err)
-	}
-	c := Command{From: "alice", Number: 1, Body: []byte(`{"Add":7}`), At: api.Position{Block: 1}}
-	if err := errors.Join(m.Apply(t.Context(), Block{Height: 1, Values: 1, Commands: []Command{c}}), m.Close()); err != nil {
-		t.Fatal(err)
-	}
-	for _, name := range []string{"00001.mem", "000000.vlog", "000099.vlog"} {
-		if err := os.WriteFile(filepath.Join(conf.Dir, name), nil, 0o600); err != nil {
-			t.Fatal(err)
-		}
-		m, err := Open(tally{}, conf)
-		if err != nil {
-			t.Fatalf("with an empty %s: %v", name, err)
-		}
-		got, _, err := m.Ask("all", nil)
-		if err := errors.Join(err, m.Close()); err != nil || string(got) != "7" {
-			t.Errorf("with an empty %s: %s, %v", name, got, err)
-		}
-	}
-}
-
 // sleeper wants to be woken some seconds after a command.
 type sleeper struct{ tally }
 
@@ -243,27 +198,5 @@ func TestWakeUpsOfAClockThatIsAhead(t *testing.T) {
 	}
 	if len(page.Values) > 4 { // the command, the first attempt, the right one, and perhaps one that was a little early
 		t.Errorf("%d values", len(page.Values))
-	}
-}
-
-// The warning is known by its text, so a new version of badger has to keep that.
-func TestBadgersOwnWarning(t *testing.T) {
-	dir := t.TempDir()
-	var failed error
-	o := badger.DefaultOptions(dir).WithMemTableSize(memTable).WithNumCompactors(0).WithValueLogFileSize(1 << 20).
-		WithLogger(badgerLog{slog.New(slog.DiscardHandler), func(err error) { failed = err }})
-	for _, merge := range []bool{false, true} {
-		db, err := badger.Open(o.WithCompactL0OnClose(merge))
-		if err != nil {
-			t.Fatal(err)
-		}
-		if merge {
-			err = os.Remove(filepath.Join(dir, "000001.sst")) // so the merge cannot delete it
-		} else {
-			err = db.Update(func(txn *badger.Txn) error { return txn.Set([]byte("k"), nil) })
-		}
-		if err := errors.Join(err, db.Close()); err != nil || (failed != nil) != merge {
-			t.Fatalf("closed: %v; reported: %v", err, failed)
-		}
 	}
 }

@@ -4,252 +4,299 @@ import (
 	"bytes"
 	"encoding/binary"
 	"errors"
-	"fmt"
 	"hash/crc32"
+	"math"
+	"strings"
 
-	"github.com/dgraph-io/badger/v4"
+	"github.com/syndtr/goleveldb/leveldb"
+	"github.com/syndtr/goleveldb/leveldb/iterator"
+	"github.com/syndtr/goleveldb/leveldb/util"
 
 	"abad/internal/codec"
 )
 
-// Badger checks a table only when it opens it. A byte that changes later can alter a record, hide it, or uncover an
-// older version, and a merge then gives the mistake a good checksum. A checksum beside the record would show only the
-// first of these. So a second database has the same keys and versions, with the checksums as values, and every read
-// asks both. It is made anew at each start, see [database.audit].
+// LevelDB has the newest value of each record, and what the recent versions have replaced. So an earlier version can be
+// read, also after a restart.
+const (
+	ofNewest   = "n" // key: its value
+	ofReplaced = "u" // key, see [replacedKey], and version: 1 and the value before that version, or nothing if there was none
+)
+
+// replacedKey keeps the order of keys, and is the prefix of no other key's.
+func replacedKey(key string) []byte { return append(replacedPrefix(key), 0, 0) }
+
+func replacedPrefix(prefix string) []byte {
+	return []byte(ofReplaced + strings.ReplaceAll(prefix, "\x00", "\x00\x01"))
+}
+
+func replacedAt(key string, version uint64) []byte {
+	return binary.BigEndian.AppendUint64(replacedKey(key), version)
+}
+
+func parseReplaced(stored []byte) (key string, version uint64) {
+	end := len(stored) - 8
+	if end < len(ofReplaced)+2 {
+		return "", 0
+	}
+	return strings.ReplaceAll(string(stored[len(ofReplaced):end-2]), "\x00\x01", "\x00"), binary.BigEndian.Uint64(stored[end:])
+}
+
+func replacedValue(stored []byte) []byte {
+	if len(stored) == 0 {
+		return nil
+	}
+	return append([]byte{}, stored[1:]...)
+}
 
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
-func checksum(key, value []byte) uint32 {
-	return crc32.Update(crc32.Update(uint32(len(key)), castagnoli, key), castagnoli, value)
+func checksum(key string, value []byte) uint64 {
+	return uint64(crc32.Update(crc32.Update(uint32(len(key)), castagnoli, []byte(key)), castagnoli, value))
 }
 
-func checksumValue(sum uint32) []byte { return binary.BigEndian.AppendUint32(nil, sum) }
-
-// hasTotal is set in the expiry time of the progress, whose other bits are the sum of the checksums of all records at that
-// version. The time never comes, and releases that do not know of this ignore it, and write none.
-const hasTotal = 1 << 62
-
-func expiryOf(total uint64) uint64 { return hasTotal | total%hasTotal }
+// totalValue is what totalKey has, for the sum of the checksums of all other records.
+func totalValue(total uint64) []byte { return binary.BigEndian.AppendUint64(nil, total%(1<<62)) }
 
 // version reads the database as it was after a write.
 type version struct {
-	db                 *database
-	records, checksums *badger.Txn // checksums is nil for a database in memory
+	db       *database
+	number   uint64
+	earlier  bool // than the newest
+	snapshot *leveldb.Snapshot
+	err      error // there is no snapshot
 }
 
 // at returns a version, which the caller must discard.
 func (d *database) at(number uint64) *version {
-	v := &version{db: d, records: d.records.NewTransactionAt(number, false)}
-	if d.checksums != nil {
-		v.checksums = d.checksums.NewTransactionAt(number, false)
-	}
+	v := &version{db: d, number: number}
+	v.snapshot, v.err = d.records.GetSnapshot()
+	v.earlier = number < d.newest.Load()
 	return v
 }
 
 func (v *version) Discard() {
-	v.records.Discard()
-	if v.checksums != nil {
-		v.checksums.Discard()
+	if v.err == nil {
+		v.snapshot.Release()
 	}
 }
 
 // get returns the value of a key, or nil.
-func (v *version) get(key string) (value []byte, err error) {
-	defer v.db.survive(&err)
-	if value, err = lookUp(v.records, key); err != nil || v.checksums == nil {
-		return value, err
+func (v *version) get(key string) ([]byte, error) {
+	if v.err != nil {
+		return nil, v.db.trouble(v.err)
 	}
-	sum, err := lookUp(v.checksums, key)
-	if err == nil && !fits([]byte(key), value, sum) {
-		err = v.db.mismatch([]byte(key))
+	if v.earlier {
+		it := v.snapshot.NewIterator(&util.Range{Start: replacedAt(key, v.number+1), Limit: replacedAt(key, math.MaxUint64)}, nil)
+		defer it.Release()
+		if it.First() || it.Error() != nil {
+			return replacedValue(it.Value()), v.db.trouble(it.Error())
+		}
 	}
-	return value, err
-}
-
-func lookUp(txn *badger.Txn, key string) ([]byte, error) {
-	item, err := txn.Get([]byte(key))
-	if errors.Is(err, badger.ErrKeyNotFound) {
+	value, err := v.snapshot.Get([]byte(ofNewest+key), nil)
+	switch {
+	case errors.Is(err, leveldb.ErrNotFound):
 		return nil, nil
+	case err == nil && value == nil:
+		return []byte{}, nil
 	}
-	if err != nil {
-		return nil, err
-	}
-	return item.ValueCopy([]byte{}) // an empty value is not nil
-}
-
-// fits reports whether a value and its checksum agree. Nil is none.
-func fits(key, value, sum []byte) bool {
-	if value == nil {
-		return sum == nil
-	}
-	return len(sum) == crc32.Size && binary.BigEndian.Uint32(sum) == checksum(key, value)
+	return value, v.db.trouble(err)
 }
 
 // cursor goes over the records of a version. It keeps them, also when the machine drops that version.
 type cursor struct {
-	db                 *database
-	records, checksums *badger.Iterator
-	from               []byte // nil: it has begun
+	of               *version
+	newest, replaced iterator.Iterator
 }
 
 // cursor begins at a key, and ends with the last that has a prefix. The caller must close it.
 func (v *version) cursor(prefix, from string) *cursor {
-	o := badger.IteratorOptions{Prefix: []byte(prefix)}
-	c := &cursor{db: v.db, records: v.records.NewIterator(o), from: append([]byte{}, from...)}
-	if v.checksums != nil {
-		c.checksums = v.checksums.NewIterator(o)
+	c := &cursor{v, iterator.NewEmptyIterator(v.err), iterator.NewEmptyIterator(nil)}
+	if v.err != nil {
+		return c
+	}
+	from = max(from, prefix)
+	c.newest = v.snapshot.NewIterator(util.BytesPrefix([]byte(ofNewest+prefix)), nil)
+	c.newest.Seek([]byte(ofNewest + from))
+	if v.earlier {
+		c.replaced = v.snapshot.NewIterator(util.BytesPrefix(replacedPrefix(prefix)), nil)
+		c.replaced.Seek(replacedKey(from))
 	}
 	return c
 }
 
 func (c *cursor) close() {
-	c.records.Close()
-	if c.checksums != nil {
-		c.checksums.Close()
-	}
+	c.newest.Release()
+	c.replaced.Release()
 }
 
 // next returns a record. After the last one the key is "".
-func (c *cursor) next() (_ string, _ []byte, err error) {
-	defer c.db.survive(&err)
-	from := c.from
-	c.from = nil
-	key, value, err := step(c.records, from)
-	if err != nil || c.checksums == nil {
-		return string(key), value, err
+func (c *cursor) next() (key string, value []byte, err error) {
+	for value == nil {
+		if err := errors.Join(c.newest.Error(), c.replaced.Error()); err != nil {
+			return "", nil, c.of.db.trouble(err)
+		}
+		if !c.newest.Valid() && !c.replaced.Valid() {
+			return "", nil, nil
+		}
+		key, _ = parseReplaced(c.replaced.Key())
+		if c.newest.Valid() && (!c.replaced.Valid() || string(c.newest.Key()[len(ofNewest):]) <= key) {
+			key, value = string(c.newest.Key()[len(ofNewest):]), append([]byte{}, c.newest.Value()...)
+			c.newest.Next()
+		}
+		for found := false; c.replaced.Valid(); c.replaced.Next() {
+			of, version := parseReplaced(c.replaced.Key())
+			if of != key {
+				break
+			}
+			if version > c.of.number && !found {
+				value, found = replacedValue(c.replaced.Value()), true
+			}
+		}
 	}
-	listed, sum, err := step(c.checksums, from)
-	if err == nil && (!bytes.Equal(key, listed) || !fits(key, value, sum)) {
-		err = c.db.mismatch(key)
-	}
-	return string(key), value, err
+	return key, value, c.of.db.trouble(c.replaced.Error()) // it may have hidden this key's value
 }
 
-// step goes to a key, or without one to the next.
-func step(it *badger.Iterator, to []byte) (key, value []byte, err error) {
-	if to != nil {
-		it.Seek(to)
+// changes are written together. In bulk, they are written whenever there are many.
+type changes struct {
+	db    *database
+	batch leveldb.Batch
+	bulk  bool
+}
+
+func (c *changes) setNewest(key string, value []byte) {
+	if value == nil {
+		c.batch.Delete([]byte(ofNewest + key))
 	} else {
-		it.Next()
-	}
-	if !it.Valid() {
-		return nil, nil, nil
-	}
-	value, err = it.Item().ValueCopy([]byte{})
-	return it.Item().Key(), value, err
-}
-
-func (d *database) mismatch(key []byte) error {
-	return d.damaged(fmt.Sprintf("the records at %.60q differ from their checksums", key))
-}
-
-// survive turns a panic of badger over a damaged table into an error. It would pass for one of the application, and
-// so change the state. It also fails a read that ends after a table was lost.
-func (d *database) survive(err *error) {
-	if cause := recover(); cause != nil {
-		*err = d.damaged(fmt.Sprintf("a table cannot be read: %.100q", fmt.Sprint(cause)))
-	} else if d.tableLost.Load() {
-		*err = d.damaged(lostTable)
+		c.batch.Put([]byte(ofNewest+key), value)
 	}
 }
 
-// damaged ends the host. Its next start finds out which of the two databases is wrong.
-func (d *database) damaged(why string) error {
-	err := fmt.Errorf("%w: in %q, %s; restart the host to repair it", ErrDamaged, d.dir, why)
-	d.fail(err)
-	return err
+func (c *changes) setReplaced(key string, version uint64, before []byte) {
+	if before != nil {
+		before = append([]byte{1}, before...)
+	}
+	c.batch.Put(replacedAt(key, version), before)
 }
 
-// update writes a version. The caller must cancel it, also after commit.
+// pause marks a place at which a crash may end the changes.
+func (c *changes) pause() error {
+	if c.bulk && len(c.batch.Dump()) > 1<<20 {
+		return c.write()
+	}
+	return nil
+}
+
+func (c *changes) write() error {
+	defer c.batch.Reset()
+	if err := c.db.failure(); err != nil { // a write may be missing
+		return err
+	}
+	return c.db.trouble(c.db.records.Write(&c.batch, nil))
+}
+
+// update writes a version.
 type update struct {
-	db                 *database
-	records, checksums sink
-	total              uint64 // of the checksums, with the changes so far
-}
-
-// sink takes the changes of one database.
-type sink interface {
-	SetEntry(*badger.Entry) error
-	Delete(key []byte) error
-	Flush() error
-	Cancel()
-}
-
-type transaction struct {
-	*badger.Txn
+	changes
 	version uint64
+	total   uint64 // of the checksums, with the changes so far
 }
 
-func (t transaction) Flush() error { return t.CommitAt(t.version, nil) }
-func (t transaction) Cancel()      { t.Discard() }
-
-// atomically begins an update that a crash leaves whole or not at all. See memTable for its size.
+// atomically begins an update that a crash leaves whole or not at all.
 func (d *database) atomically(version uint64) *update {
-	return d.update(func(db *badger.DB) sink { return transaction{db.NewTransactionAt(version, true), version} })
+	d.newest.Store(max(version, d.newest.Load())) // before any snapshot has it
+	return &update{changes{db: d}, version, d.total}
 }
 
-// inBulk begins an update of any size.
+// inBulk begins an update of any size. After a crash, the next start takes it back unless it was finished.
 func (d *database) inBulk(version uint64) *update {
-	return d.update(func(db *badger.DB) sink { return db.NewWriteBatchAt(version) })
-}
-
-func (d *database) update(begin func(*badger.DB) sink) *update {
-	u := &update{db: d, records: begin(d.records), total: d.total}
-	if d.checksums != nil {
-		u.checksums = begin(d.checksums)
-	}
+	u := d.atomically(version)
+	u.bulk = true
 	return u
 }
 
 // set changes a record from what was read of it before. Nil is none.
-func (u *update) set(name string, before, value []byte) error {
-	key := []byte(name)
+func (u *update) set(key string, before, value []byte) error {
 	if before != nil {
-		u.total -= uint64(checksum(key, before))
+		u.total -= checksum(key, before)
 	}
 	if value != nil {
-		sum := checksum(key, value)
-		u.total += uint64(sum)
-		return u.put(badger.NewEntry(key, value), sum)
+		u.total += checksum(key, value)
 	}
-	if u.checksums == nil {
-		return u.records.Delete(key)
+	u.setNewest(key, value)
+	if !u.bulk || u.version != loadedVersion { // nobody reads what was before a snapshot
+		u.setReplaced(key, u.version, before)
 	}
-	return errors.Join(u.records.Delete(key), u.checksums.Delete(key))
-}
-
-func (u *update) put(e *badger.Entry, sum uint32) error {
-	if u.checksums == nil {
-		return u.records.SetEntry(e)
-	}
-	return errors.Join(u.records.SetEntry(e), u.checksums.SetEntry(badger.NewEntry(e.Key, checksumValue(sum))))
+	return u.pause()
 }
 
 // finish commits with a progress, which makes the version count.
 func (u *update) finish(p progress) error {
-	e := badger.NewEntry([]byte(progressKey), codec.Marshal(p))
-	sum := checksum(e.Key, e.Value)
-	e.ExpiresAt = expiryOf(u.total + uint64(sum))
-	if err := u.put(e, sum); err != nil {
-		return err
+	last := u.db.at(math.MaxUint64)
+	defer last.Discard()
+	data := codec.Marshal(p)
+	for key, value := range map[string][]byte{progressKey: data, totalKey: totalValue(u.total + checksum(progressKey, data))} {
+		before, err := last.get(key)
+		if err != nil {
+			return err
+		}
+		u.setNewest(key, value)
+		u.setReplaced(key, u.version, before)
 	}
 	return u.commit()
 }
 
 func (u *update) commit() error {
-	if err := u.records.Flush(); err != nil {
+	if err := u.write(); err != nil {
 		return err
 	}
 	u.db.total = u.total
-	if u.checksums == nil {
-		return nil
-	}
-	return u.checksums.Flush()
+	return nil
 }
 
-func (u *update) cancel() {
-	u.records.Cancel()
-	if u.checksums != nil {
-		u.checksums.Cancel()
+// eachReplaced calls fn for all that versions have replaced, and writes its changes.
+func (d *database) eachReplaced(fn func(out *changes, key string, version uint64, stored []byte)) error {
+	it := d.records.NewIterator(util.BytesPrefix([]byte(ofReplaced)), nil)
+	defer it.Release()
+	out := &changes{db: d, bulk: true}
+	for it.Next() {
+		key, version := parseReplaced(it.Key())
+		fn(out, key, version, it.Value())
+		if err := out.pause(); err != nil {
+			return err
+		}
 	}
+	if err := it.Error(); err != nil {
+		return d.trouble(err)
+	}
+	return out.write()
+}
+
+// dropBefore drops what no version from this one on has. Those who read one keep it.
+func (d *database) dropBefore(oldest uint64) error {
+	if oldest <= d.oldest {
+		return nil
+	}
+	d.oldest = oldest
+	return d.eachReplaced(func(out *changes, key string, version uint64, _ []byte) {
+		if version <= oldest {
+			out.batch.Delete(replacedAt(key, version))
+		}
+	})
+}
+
+// dropAfter takes back an update that was not finished.
+func (d *database) dropAfter(last uint64) error {
+	return d.eachReplaced(func(out *changes, key string, version uint64, stored []byte) {
+		if version > last {
+			out.setNewest(key, replacedValue(stored))
+			out.batch.Delete(replacedAt(key, version))
+		}
+	})
+}
+
+// has reports whether LevelDB has a key with a prefix.
+func (d *database) has(prefix string) (bool, error) {
+	it := d.records.NewIterator(nil, nil)
+	defer it.Release()
+	return it.Seek([]byte(prefix)) && bytes.HasPrefix(it.Key(), []byte(prefix)), d.trouble(it.Error())
 }

@@ -158,7 +158,7 @@ func diffTwins(ran, restored *twin, way string) string {
 		// Stored only with the next write. What is said is compared by itself.
 		"app.unsaid.said", "app.progress.Said",
 	}
-	letters := "^" + progressKey + sizeKey + ofStatements
+	letters := "^" + progressKey + totalKey + sizeKey + ofStatements
 	if way == "snapshot" { // it has only what is hashed, and nothing of earlier blocks
 		letters += ofReasons + ofHashes + markKey
 		ignore = append(ignore, "app.progress.Stated")

@@ -25,7 +25,6 @@ func (m *Machine) rollBackTo(to point) error {
 	defer now.Discard()
 	version := m.at.Version + 1
 	out := m.db.inBulk(version)
-	defer out.cancel()
 	err = compareKeys(now, then, func(key string, value, old []byte) error {
 		if same(value, old) {
 			return nil
@@ -47,12 +46,10 @@ func (m *Machine) rollBackTo(to point) error {
 		return err
 	}
 	p.Version, p.Whole, p.Points = version, version, [2]point{{to.Block, version, to.Era}}
-	last := m.db.atomically(version)
-	defer last.cancel()
-	return last.finish(p)
+	return m.db.atomically(version).finish(p)
 }
 
-// compareKeys calls fn for each record of a but the progress, with what b has under its key.
+// compareKeys calls fn for each record of a but the progress and the total, with what b has under its key.
 func compareKeys(a, b *version, fn func(key string, inA, inB []byte) error) error {
 	records := a.cursor("", "")
 	defer records.close()
@@ -62,7 +59,7 @@ func compareKeys(a, b *version, fn func(key string, inA, inB []byte) error) erro
 			return err
 		}
 		inB, err := b.get(key)
-		if err == nil && key != progressKey {
+		if err == nil && key != progressKey && key != totalKey {
 			err = fn(key, inA, inB)
 		}
 		if err != nil {

@@ -191,7 +191,6 @@ func (m *Machine) loadEntries(in *bufio.Reader, p *progress, admit func(size uin
 	m.sum, m.size = sum{}, 0
 	m.state = newState(m.db.at(0))
 	out := m.db.inBulk(loadedVersion)
-	defer out.cancel()
 	for last := ""; ; {
 		key, err := readPart(in, 1+MaxKey)
 		if err != nil {

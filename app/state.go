@@ -31,7 +31,7 @@ type change struct {
 
 func newState(txn *version) *state { return &state{txn: txn, recent: map[string][]byte{}} }
 
-// entryCost is what a small entry costs badger beyond its bytes.
+// entryCost is what a small entry costs the database beyond its bytes.
 const entryCost = 128
 
 func writeCost(key string, value []byte) int { return len(key) + len(value) + entryCost }

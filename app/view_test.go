@@ -59,8 +59,8 @@ func TestTheRuntimeOutlivesTheApplication(t *testing.T) {
 			continue
 		}
 		_, previewed := m.Preview(command)
-		if _, _, asked := m.Ask(c.what, nil); !errors.Is(asked, c.want) || !errors.Is(previewed, c.want) || len(m.readers) > 0 {
-			t.Errorf("%s: %v, %v, %d readers", c.what, asked, previewed, len(m.readers))
+		if _, _, asked := m.Ask(c.what, nil); !errors.Is(asked, c.want) || !errors.Is(previewed, c.want) || readers(m) > 0 {
+			t.Errorf("%s: %v, %v, %d readers", c.what, asked, previewed, readers(m))
 		}
 	}
 	if err := m.Close(); err != nil {
