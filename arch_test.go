@@ -142,6 +142,7 @@ var apart = []room{
 	{"tier", ""},
 	{"browser", "tier"},
 	{"clientcases", ""},
+	{"disks", ""},
 	{"soak", ""},
 	{"soak/knobs", "pace ledger"},
 	{"soak/machine", ""},

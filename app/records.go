@@ -10,6 +10,7 @@ import (
 
 	"github.com/syndtr/goleveldb/leveldb"
 	"github.com/syndtr/goleveldb/leveldb/iterator"
+	"github.com/syndtr/goleveldb/leveldb/opt"
 	"github.com/syndtr/goleveldb/leveldb/util"
 
 	"abad/internal/codec"
@@ -115,10 +116,11 @@ func (v *version) cursor(prefix, from string) *cursor {
 		return c
 	}
 	from = max(from, prefix)
-	c.newest = v.snapshot.NewIterator(util.BytesPrefix([]byte(ofNewest+prefix)), nil)
+	o := &opt.ReadOptions{DontFillCache: prefix == ""} // reading everything would push out what is in use
+	c.newest = v.snapshot.NewIterator(util.BytesPrefix([]byte(ofNewest+prefix)), o)
 	c.newest.Seek([]byte(ofNewest + from))
 	if v.earlier {
-		c.replaced = v.snapshot.NewIterator(util.BytesPrefix(replacedPrefix(prefix)), nil)
+		c.replaced = v.snapshot.NewIterator(util.BytesPrefix(replacedPrefix(prefix)), o)
 		c.replaced.Seek(replacedKey(from))
 	}
 	return c

@@ -1,0 +1,205 @@
+package disks
+
+import (
+	"bytes"
+	"context"
+	"crypto/rand"
+	"fmt"
+	"io"
+	"net/http"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"abad/internal/proctest"
+	"abad/internal/testnet"
+	"abad/internal/tier"
+	"abad/net/nettest"
+)
+
+var program, counter string
+
+func TestMain(m *testing.M) {
+	os.Exit(proctest.Main(func(path string) int {
+		program, counter = path, filepath.Join(filepath.Dir(path), "counter")
+		os.Chmod(filepath.Dir(path), 0o755) // for the user with a quota
+		return m.Run()
+	}, "../../cmd/abad", "../../examples/counter"))
+}
+
+// nobody runs the subject, since no quota holds for root.
+const nobody = "65534"
+
+// subject is a node, a follower or a host on a disk of its own, with a cluster beside it.
+type subject struct {
+	t         *testing.T
+	role      string
+	disk      *disk
+	dir, data string // its home, and where in that it stores
+	url, node string // its own, and that of the node that takes values
+	scratch   string // not on the disk
+	command   []string
+	process   *proctest.Process
+	added     int // entries of the topic, or commands
+}
+
+// eachRole runs a test with a subject of each role.
+func eachRole(t *testing.T, kind string, nodes int, test func(*testing.T, *subject)) {
+	for _, role := range []string{"node", "follower", "host"} {
+		t.Run(role, func(t *testing.T) {
+			if role != "node" {
+				nodes = 1
+			}
+			test(t, newSubject(t, role, newDisk(t, kind), nodes))
+		})
+	}
+}
+
+func newSubject(t *testing.T, role string, d *disk, nodes int) *subject {
+	homes, first := proctest.Init(t, program, nodes)
+	port := fmt.Sprint(nettest.FreePorts(t, 1))
+	s := &subject{t: t, role: role, disk: d, dir: filepath.Join(d.dir, role), scratch: openDir(t)}
+	s.data, s.url, s.node = filepath.Join(s.dir, "data"), "http://127.0.0.1:"+port, fmt.Sprint("http://127.0.0.1:", first)
+	for i := range nodes {
+		home := filepath.Join(homes, fmt.Sprint("node", i))
+		if i == 0 && role == "node" {
+			run(t, "cp", "-a", home, s.dir)
+		} else {
+			t.Cleanup(proctest.Start(t, exec.Command(program, "start", "--home", home)).Kill)
+		}
+	}
+	check(t, os.MkdirAll(s.dir, 0o700))
+	switch role {
+	case "node":
+		s.url, s.command = s.node, []string{program, "start", "--home", s.dir}
+	case "follower":
+		run(t, "install", "-m", "644", filepath.Join(homes, "node0", "cluster.toml"), s.scratch)
+		s.command = []string{program, "follow", "--home", s.dir, "--key", s.file("cluster.toml"), "--api", s.node, "--port", port}
+	case "host":
+		s.data, s.command = s.dir, []string{counter, "--dir", s.dir, "--api", s.node, "--listen", "127.0.0.1:" + port}
+	}
+	run(t, "chown", "-R", nobody+":"+nobody, s.dir)
+	run(t, program, "topic", "keygen", s.file("topic.key"))
+	s.start()
+	t.Cleanup(func() {
+		if s.process.Kill(); t.Failed() {
+			said := s.said()
+			t.Logf("the %s says:\n%s", role, said[max(0, len(said)-4000):])
+		}
+	})
+	s.works()
+	return s
+}
+
+func (s *subject) file(name string) string { return filepath.Join(s.scratch, name) }
+
+func (s *subject) start() {
+	log, err := os.OpenFile(s.file("log"), os.O_CREATE|os.O_WRONLY|os.O_APPEND|os.O_TRUNC, 0o600)
+	check(s.t, err)
+	defer log.Close()
+	if _, err := exec.LookPath("setpriv"); err != nil {
+		tier.Lacks(s.t, "setpriv")
+	}
+	cmd := exec.Command("setpriv", append([]string{"--reuid", nobody, "--regid", nobody, "--clear-groups", "--pdeathsig", "keep"}, s.command...)...)
+	cmd.Stdout, cmd.Stderr, cmd.Dir = log, log, s.scratch
+	s.process = proctest.Start(s.t, cmd)
+}
+
+// said returns what the subject has logged since its start.
+func (s *subject) said() string {
+	data, _ := os.ReadFile(s.file("log"))
+	return string(data)
+}
+
+func (s *subject) ended() bool {
+	select {
+	case <-s.process.Ended:
+		return true
+	default:
+		return false
+	}
+}
+
+// until waits for something, and fails if the subject ends first.
+func (s *subject) until(what string, holds func() bool) {
+	s.t.Helper()
+	if !testnet.Poll(time.Minute, 20*time.Millisecond, func() bool {
+		ended := s.ended()
+		if holds() {
+			return true
+		}
+		if ended {
+			s.t.Fatalf("the %s has ended while waiting for %s: %v", s.role, what, s.process.Wait())
+		}
+		return false
+	}) {
+		s.t.Fatal("timed out waiting for ", what)
+	}
+}
+
+// try runs a command, and returns its output if it succeeds in time.
+func (s *subject) try(name string, args ...string) (out string, ok bool) {
+	ctx, cancel := context.WithTimeout(s.t.Context(), 10*time.Second)
+	defer cancel()
+	data, err := exec.CommandContext(ctx, name, args...).Output()
+	return string(data), err == nil
+}
+
+// works adds an entry or a command, and reads it at the subject with all earlier ones.
+func (s *subject) works() {
+	s.t.Helper()
+	s.added++
+	if s.role == "host" {
+		s.until("the earlier commands", func() bool { return s.get("/ask/total") == fmt.Sprintln(s.added-1) })
+		if got := run(s.t, counter, "do", "--host", s.url, "--key", s.file("user.key"), `{"add":1}`); got != fmt.Sprintln(s.added) {
+			s.t.Fatalf("the total is %q, want %d", got, s.added)
+		}
+		return
+	}
+	s.until("a new entry", func() bool {
+		_, ok := s.try(program, "submit", "--api", s.node, "--topic", "audit", "--sign", s.file("topic.key"), fmt.Sprintf("entry-%d.", s.added))
+		return ok
+	})
+	s.until("all entries", func() bool {
+		out, ok := s.try(program, "log", "--api", s.url, "--topic", "audit")
+		for i := range s.added {
+			ok = ok && strings.Contains(out, fmt.Sprintf("entry-%d.", i+1))
+		}
+		return ok
+	})
+	s.until("the whole log", func() bool { _, ok := s.try(program, "log", "--api", s.url); return ok })
+}
+
+var impatient = &http.Client{Timeout: 3 * time.Second}
+
+func answer(resp *http.Response, err error) string {
+	if err != nil {
+		return ""
+	}
+	defer resp.Body.Close()
+	body, err := io.ReadAll(resp.Body)
+	if err != nil || resp.StatusCode >= 300 {
+		return ""
+	}
+	return string(body)
+}
+
+// get returns the subject's answer, or "".
+func (s *subject) get(path string) string { return answer(impatient.Get(s.url + path)) }
+
+// post tries to add a block with a value of this size.
+func (s *subject) post(size int) bool {
+	value := make([]byte, size)
+	rand.Read(value)
+	return answer(impatient.Post(s.node+"/v1/values", "application/octet-stream", bytes.NewReader(value))) != ""
+}
+
+func (s *subject) blocks(count, size int) {
+	s.t.Helper()
+	for range count {
+		s.until("a block", func() bool { return s.post(size) })
+	}
+}
