@@ -60,7 +60,7 @@ test:
 test-slow:
 	ABAD_TESTS=slow scripts/browser $(GO) test -tags browser $(UNCACHED) $(or $(IN),$(LONGEST) ./...)
 
-## test-release: the tests with nodes of older releases, with other projects' tools, and of whole games
+## test-release: the tests with nodes of older releases, with other projects' tools, of whole games, and on loop devices
 test-release:
 	ABAD_TESTS=release scripts/browser $(GO) test -tags browser $(UNCACHED) $(call having,tier\.Release.t)
 

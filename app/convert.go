@@ -169,7 +169,7 @@ func (o *oldState) readLogs(d *database) error {
 			continue
 		}
 		data, err := os.ReadFile(filepath.Join(d.dir, o.file))
-		if unreadable(err) {
+		if system.BadRead(err) {
 			d.log.Warn("the end of the state is damaged: the host reads those blocks again", "err", err)
 			o.parts = nil // the later logs do not follow from it
 		} else if err != nil {

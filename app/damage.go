@@ -4,28 +4,21 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
-	"io/fs"
 	"math"
 	"os"
 	"path/filepath"
 	"slices"
-	"syscall"
 
 	dberrors "github.com/syndtr/goleveldb/leveldb/errors"
 
 	"abad/internal/badgerdir"
 	"abad/internal/codec"
+	"abad/internal/system"
 )
 
 // ErrDamaged means that the state's files are corrupt. Nothing was computed from them. If [Open] returns it, the
 // directory is unusable, and [NewHost] rebuilds the state by itself.
 var ErrDamaged = errors.New("the state is damaged")
-
-// unreadable reports whether the disk has lost a page. On btrfs and ZFS, that is how a changed byte shows.
-func unreadable(err error) bool {
-	failed, ok := errors.AsType[*fs.PathError](err)
-	return ok && failed.Op == "read" && (errors.Is(err, syscall.EIO) || errors.Is(err, syscall.EBADMSG))
-}
 
 // classify makes an error of the files an [ErrDamaged] or an [ErrFull], if it is one.
 func classify(err error) error {
@@ -38,9 +31,9 @@ func classify(err error) error {
 			return fmt.Errorf("%w: %v is missing", ErrDamaged, missing.Fds[0])
 		}
 		return fmt.Errorf("%w: %w", ErrDamaged, err)
-	case unreadable(err), dberrors.IsCorrupted(err):
+	case system.BadRead(err), dberrors.IsCorrupted(err):
 		return fmt.Errorf("%w: %w", ErrDamaged, err)
-	case errors.Is(err, syscall.ENOSPC), errors.Is(err, syscall.EDQUOT):
+	case system.NoRoom(err):
 		return fmt.Errorf("%w: %w", ErrFull, err)
 	}
 	return err

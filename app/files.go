@@ -15,6 +15,8 @@ import (
 	dberrors "github.com/syndtr/goleveldb/leveldb/errors"
 	"github.com/syndtr/goleveldb/leveldb/journal"
 	"github.com/syndtr/goleveldb/leveldb/storage"
+
+	"abad/internal/system"
 )
 
 // files are those of LevelDB. It tries again for ever if one fails in the background, so they report that themselves.
@@ -62,7 +64,7 @@ func (f *files) Open(fd storage.FileDesc) (storage.Reader, error) {
 	bad, corrupt := errors.AsType[*dberrors.ErrCorrupted](err)
 	switch {
 	case err == nil:
-	case !corrupt && !unreadable(err):
+	case !corrupt && !system.BadRead(err):
 		return nil, err
 	case fd.Type == storage.TypeJournal: // like a power cut
 		f.cut = true

@@ -41,26 +41,19 @@ func run(t *testing.T, name string, args ...string) string {
 	return proctest.Output(t, exec.Command(name, args...))
 }
 
-// openDir returns a temporary directory that every user can enter.
-func openDir(t *testing.T) string {
-	dir := t.TempDir()
-	check(t, errors.Join(os.Chmod(dir, 0o755), os.Chmod(filepath.Dir(dir), 0o755)))
-	return dir
-}
-
 func newDisk(t *testing.T, kind string) *disk {
 	if os.Geteuid() != 0 {
 		tier.Lacks(t, "root, to mount file systems")
 	}
-	dir := openDir(t)
+	dir := t.TempDir()
 	d := &disk{t: t, dir: filepath.Join(dir, "disk"), image: filepath.Join(dir, "image")}
 	check(t, os.Mkdir(d.dir, 0o755))
 	mount := []string{"-t", "ramfs", "ramfs", d.dir}
 	if kind != "ramfs" {
 		check(t, errors.Join(os.WriteFile(d.image, nil, 0o600), os.Truncate(d.image, 2<<30)))
-		run(t, "mkfs."+kind, append(map[string][]string{"ext4": {"-O", "quota"}}[kind], "-q", d.image)...)
+		run(t, "mkfs."+kind, "-q", d.image)
 		// Without max_inline, btrfs keeps small files in its metadata, of which it has two copies.
-		mount = []string{"-o", map[string]string{"btrfs": "loop,max_inline=0", "xfs": "loop", "ext4": "loop,usrquota"}[kind], d.image, d.dir}
+		mount = []string{"-o", map[string]string{"btrfs": "loop,max_inline=0", "xfs": "loop"}[kind], d.image, d.dir}
 	}
 	if out, err := exec.Command("mount", mount...).CombinedOutput(); err != nil {
 		tier.Lacks(t, fmt.Sprintf("to mount %s: %s", kind, out))

@@ -124,11 +124,14 @@ func (s *subject) resumes() {
 	s.works()
 }
 
-// A user's quota does not show in the free space. What happens depends on the bytes that are left, so there are several rounds.
-func TestAUserQuota(t *testing.T) {
+// A quota does not show in the free space. That of btrfs needs no option in the kernel, and a write fails as at a user's.
+// What happens depends on the bytes that are left, so there are several rounds.
+func TestAQuota(t *testing.T) {
 	tier.Release(t)
-	eachRole(t, "ext4", 1, func(t *testing.T, s *subject) {
-		limit := func(bytes int64) { run(t, "setquota", "-u", nobody, "0", fmt.Sprint(bytes>>10), "0", "0", s.disk.dir) }
+	eachRole(t, "btrfs", 1, func(t *testing.T, s *subject) {
+		run(t, "btrfs", "quota", "enable", s.disk.dir)
+		run(t, "btrfs", "quota", "rescan", "--wait-norescan", s.disk.dir)
+		limit := func(to any) { run(t, "btrfs", "qgroup", "limit", fmt.Sprint(to), s.disk.dir) }
 		for round := range int64(6) {
 			s.disk.sync()
 			check(t, os.Truncate(s.file("log"), 0))
@@ -139,7 +142,7 @@ func TestAUserQuota(t *testing.T) {
 				s.start()
 				s.halts()
 			}
-			limit(0)
+			limit("none")
 			s.resumes()
 		}
 	})

@@ -16,7 +16,6 @@ import (
 
 	"abad/internal/proctest"
 	"abad/internal/testnet"
-	"abad/internal/tier"
 	"abad/net/nettest"
 )
 
@@ -25,13 +24,9 @@ var program, counter string
 func TestMain(m *testing.M) {
 	os.Exit(proctest.Main(func(path string) int {
 		program, counter = path, filepath.Join(filepath.Dir(path), "counter")
-		os.Chmod(filepath.Dir(path), 0o755) // for the user with a quota
 		return m.Run()
 	}, "../../cmd/abad", "../../examples/counter"))
 }
-
-// nobody runs the subject, since no quota holds for root.
-const nobody = "65534"
 
 // subject is a node, a follower or a host on a disk of its own, with a cluster beside it.
 type subject struct {
@@ -61,7 +56,7 @@ func eachRole(t *testing.T, kind string, nodes int, test func(*testing.T, *subje
 func newSubject(t *testing.T, role string, d *disk, nodes int) *subject {
 	homes, first := proctest.Init(t, program, nodes)
 	port := fmt.Sprint(nettest.FreePorts(t, 1))
-	s := &subject{t: t, role: role, disk: d, dir: filepath.Join(d.dir, role), scratch: openDir(t)}
+	s := &subject{t: t, role: role, disk: d, dir: filepath.Join(d.dir, role), scratch: t.TempDir()}
 	s.data, s.url, s.node = filepath.Join(s.dir, "data"), "http://127.0.0.1:"+port, fmt.Sprint("http://127.0.0.1:", first)
 	for i := range nodes {
 		home := filepath.Join(homes, fmt.Sprint("node", i))
@@ -76,12 +71,10 @@ func newSubject(t *testing.T, role string, d *disk, nodes int) *subject {
 	case "node":
 		s.url, s.command = s.node, []string{program, "start", "--home", s.dir}
 	case "follower":
-		run(t, "install", "-m", "644", filepath.Join(homes, "node0", "cluster.toml"), s.scratch)
-		s.command = []string{program, "follow", "--home", s.dir, "--key", s.file("cluster.toml"), "--api", s.node, "--port", port}
+		s.command = []string{program, "follow", "--home", s.dir, "--key", filepath.Join(homes, "node0", "cluster.toml"), "--api", s.node, "--port", port}
 	case "host":
 		s.data, s.command = s.dir, []string{counter, "--dir", s.dir, "--api", s.node, "--listen", "127.0.0.1:" + port}
 	}
-	run(t, "chown", "-R", nobody+":"+nobody, s.dir)
 	run(t, program, "topic", "keygen", s.file("topic.key"))
 	s.start()
 	t.Cleanup(func() {
@@ -100,10 +93,7 @@ func (s *subject) start() {
 	log, err := os.OpenFile(s.file("log"), os.O_CREATE|os.O_WRONLY|os.O_APPEND|os.O_TRUNC, 0o600)
 	check(s.t, err)
 	defer log.Close()
-	if _, err := exec.LookPath("setpriv"); err != nil {
-		tier.Lacks(s.t, "setpriv")
-	}
-	cmd := exec.Command("setpriv", append([]string{"--reuid", nobody, "--regid", nobody, "--clear-groups", "--pdeathsig", "keep"}, s.command...)...)
+	cmd := exec.Command(s.command[0], s.command[1:]...)
 	cmd.Stdout, cmd.Stderr, cmd.Dir = log, log, s.scratch
 	s.process = proctest.Start(s.t, cmd)
 }

@@ -16,7 +16,7 @@ import (
 // Slow marks a test that costs more than half a second. CI runs it for every commit.
 func Slow(t testing.TB) { only(t, "slow", "make test-slow") }
 
-// Release marks a test of older releases' nodes, of other projects' tools, or of a whole game in browsers.
+// Release marks a test of older releases' nodes, of other projects' tools, of a whole game in browsers, or of real file systems.
 func Release(t testing.TB) { only(t, "release", "make release-check") }
 
 // only skips a test unless ABAD_TESTS is its tier or "all". Without that variable, -run selects from all tiers.
