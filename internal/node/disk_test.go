@@ -25,7 +25,9 @@ func TestFullDisk(t *testing.T) {
 	size := func() int64 {
 		n := int64(0)
 		filepath.Walk(c.confs[3].Dir, func(_ string, info os.FileInfo, err error) error {
-			if err == nil {
+			if err == nil && info.Name() == "spare" { // the store gives it back
+				return filepath.SkipDir
+			} else if err == nil {
 				n += info.Sys().(*syscall.Stat_t).Blocks * 512
 			}
 			return nil
