@@ -48,7 +48,7 @@ var drifts = []plant{
 	{"passes-at-n-f", rbcFile, "m.nothing.Len() >= m.quorum.Amplify()", "m.nothing.Len() >= m.quorum.Wait()"},
 	{"pass-does-not-count", rbcFile, "!m.skipped && m.nothing.Len() >=", "!m.skipped && !m.nothing.Has(m.proposer) && m.nothing.Len() >="},
 	{"anybody-passes", rbcFile, "case from != m.proposer:", "case false:"},
-	{"pass-after-val", rbcFile, "case m.val != nil || m.echoes", "case m.echoes"},
+	{"pass-after-val", rbcFile, "case m.val != nil:\n\t\treturn false, conflict(", "case false:\n\t\treturn false, conflict("},
 	{"val-after-pass", rbcFile, "if m.nothing.Has(from) {\n\t\treturn", "if false {\n\t\treturn"},
 	{"no-skip", slotFile, "sl.absorbAgreement(s, sl.agreement.Exclude())", ""},
 	{"accepted-at-f+1", acsFile, "sl.accepted }) >= m.cfg.Quorum.Wait()", "sl.accepted }) >= m.cfg.Quorum.Amplify()"},

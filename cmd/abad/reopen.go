@@ -162,10 +162,6 @@ func unasked(s survey.Survey) (names []string) {
 // lookAtStore returns the state of a stopped node. It checks that the store fits a log
 // with these ended eras.
 func lookAtStore(h *home.Home, ended bft.Ended) (offline.StoreState, error) {
-	there, err := store.Exists(h.Data())
-	if !there || err != nil {
-		return offline.StoreState{Silent: !h.First}, err
-	}
 	return offline.CheckStore(h.Data(), ledger.Config{Cluster: h.Roster.Cluster, Roster: h.Roster.Hash(), Ended: ended}, h.First)
 }
 

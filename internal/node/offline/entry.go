@@ -30,6 +30,9 @@ type StoreState struct {
 // is [ledger.ErrEra] if the store has blocks that are not in this log, or [ErrLaterEra]. first says
 // that the node has never run in the current era.
 func CheckStore(dir string, rules ledger.Config, first bool) (st StoreState, err error) {
+	if there, err := store.Exists(dir); !there || err != nil {
+		return StoreState{Silent: !first}, err
+	}
 	s, err := store.Open(dir, WithConversion(store.Options{ReadOnly: true}))
 	if err != nil {
 		return st, err

@@ -61,7 +61,7 @@ var agreementBugs = []Bug{
 	},
 	{
 		Name: "aux-per-message", Says: "[7] AUX is counted per message, not per sender",
-		Patches: patch(abaFile, "		return r.aux.record(from, msg.Values)\n",
+		Patches: patch(abaFile, "		return r.aux.record(from, msg)\n",
 			"		for r.aux[msg.Values].Has(from) && int(from)+1 < m.cfg.Quorum.All() {\n			from++\n		}\n		r.aux[msg.Values].Add(from)\n		return true, nil\n"),
 	},
 	{
