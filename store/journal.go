@@ -242,14 +242,10 @@ func (s *Store) loadJournal() error {
 	case !errors.Is(err, ErrNotFound):
 		return err
 	}
-	err := s.scan([]byte{journalKey}, func(key, _ []byte) error {
+	return s.scan([]byte{journalKey}, func(key, _ []byte) error { // the next Trim removes what an interrupted one has left
 		epoch, part := number(key, 0), number(key, 1)
 		j.epochs[epoch] = append(j.epochs[epoch], part)
 		j.next = max(j.next, part+1)
 		return nil
 	})
-	if err != nil || j.kept == 0 {
-		return err
-	}
-	return s.write(j.remove(0, j.kept-1)...) // the rest of a Trim that a crash has interrupted
 }

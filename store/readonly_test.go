@@ -9,6 +9,8 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"slices"
+	"syscall"
 	"testing"
 
 	"abad/internal/tier"
@@ -70,4 +72,21 @@ func TestReadOnly(t *testing.T) {
 	if _, err := Open(dir, Options{ReadOnly: true}); !errors.Is(err, fs.ErrNotExist) || isThere(dir) {
 		t.Errorf("without a store: %v", err)
 	}
+}
+
+// A crash can leave parts of the journal that are trimmed. No start deletes them, because it may be unable to write.
+func TestOpenAfterAnInterruptedTrim(t *testing.T) {
+	s := open(t, t.TempDir(), Options{unsynced: true})
+	var mark write
+	mark.mark(keptName, 2)
+	must(t, s.Append([]Record{{1, []byte("old")}, {2, []byte("next")}}), s.write(&mark), s.Close())
+	for _, o := range []Options{{ReadOnly: true}, {BeforeWrite: func() error { return syscall.ENOSPC }}} {
+		s = open(t, s.dir, o)
+		if got := s.Epochs(); !slices.Equal(got, []uint64{2}) || journalOf(t, s, 1) != nil {
+			t.Errorf("epochs %v", got)
+		}
+		must(t, s.Close())
+	}
+	s = open(t, s.dir, Options{unsynced: true})
+	must(t, s.Trim(2), s.scan([]byte{journalKey}, func(key, _ []byte) error { return fmt.Errorf("part %x is left", key) }))
 }
