@@ -66,6 +66,6 @@ func (o Options) openConverted(dir string) (s *Store, err error) {
 		return nil, errors.Join(err, done())
 	}
 	own := s.unlock
-	s.unlock, s.options.ReadOnly = func() error { return errors.Join(own(), done()) }, true
+	s.unlock, s.options.ReadOnly, s.options.reads = func() error { return errors.Join(own(), done()) }, true, dir
 	return s, nil
 }

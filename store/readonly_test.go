@@ -90,3 +90,12 @@ func TestOpenAfterAnInterruptedTrim(t *testing.T) {
 	s = open(t, s.dir, Options{unsynced: true})
 	must(t, s.Trim(2), s.scan([]byte{journalKey}, func(key, _ []byte) error { return fmt.Errorf("part %x is left", key) }))
 }
+
+func TestReadOnlyMeasuresTheOldStore(t *testing.T) {
+	dir, _ := badgerStore(t, true)
+	want, err := (&Store{disk: disk{dir: dir}}).Size()
+	must(t, err)
+	if got, err := open(t, dir, Options{ReadOnly: true}).Size(); got != want || err != nil {
+		t.Errorf("%d bytes, %v, want %d", got, err, want)
+	}
+}

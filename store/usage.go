@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -30,7 +31,8 @@ func (u Usage) Total() int64 { return u.Tree + u.Recent + u.Values + u.Other }
 // Usage measures the files.
 func (s *Store) Usage() (Usage, error) {
 	u := Usage{MinFree: s.options.MinFree}
-	err := filepath.WalkDir(s.dir, func(path string, d fs.DirEntry, err error) error {
+	dir := cmp.Or(s.options.reads, s.dir)
+	err := filepath.WalkDir(dir, func(path string, d fs.DirEntry, err error) error {
 		var info fs.FileInfo
 		if err == nil {
 			info, err = d.Info()
@@ -57,14 +59,14 @@ func (s *Store) Usage() (Usage, error) {
 	if err != nil {
 		return u, fmt.Errorf("size of the store: %w", err)
 	}
-	free, err := system.FreeSpace(s.dir)
+	free, err := system.FreeSpace(dir)
 	if err != nil {
 		return u, fmt.Errorf("free space: %w", err)
 	}
 	if free != math.MaxUint64 {
 		u.Free = free
 	}
-	if free, err = system.FreeInodes(s.dir); err != nil {
+	if free, err = system.FreeInodes(dir); err != nil {
 		return u, fmt.Errorf("free inodes: %w", err)
 	}
 	if free != math.MaxUint64 {
