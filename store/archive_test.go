@@ -207,3 +207,20 @@ func TestADamagedArchive(t *testing.T) {
 		o.check(t, open(t, dir, Options{unsynced: true}), "with a copy put back")
 	}
 }
+
+// What a crash has left under a number does not stand in for the record that both copies have lost.
+func TestALostRecordAfterACrashWhileArchiving(t *testing.T) {
+	s := open(t, t.TempDir(), Options{unsynced: true})
+	for _, name := range []string{"said/before the crash", "said/after it"} {
+		must(t, s.writeArchive([]entry{{key: namedKey(name), value: []byte("x")}}))
+	}
+	s.archive.count.Store(1)
+	for _, r := range s.archive.copies {
+		got, err := r.peek(archiveKind, 1)
+		must(t, err)
+		changeByte(t, filepath.Join(s.dir, r.fileName(0)), int(got.end)-got.size-frameHead, 1)
+	}
+	if _, err := s.Meta("said/after it"); !errors.Is(err, ErrDamaged) {
+		t.Errorf("%v, want ErrDamaged", err)
+	}
+}

@@ -154,7 +154,7 @@ func (r *series) rebuildTable(segment uint64) {
 	}
 	maps.DeleteFunc(last, func(slot, at int64) bool {
 		now := f.decodeSlot(slot, table[slot:])
-		return now == at || now == noFrame
+		return now >= at || now == noFrame // an earlier frame may be what a crash has left of another record
 	})
 	if r.unwritten.Delete(segment); len(last) > 0 && (r.readOnly || f.writeSlots(table, last) != nil) {
 		r.unwritten.Store(segment, last)
