@@ -68,6 +68,16 @@ func (f file) decodeSlot(slot int64, data []byte) (to int64) {
 	return to
 }
 
+// target is decodeSlot for the slot of a number, which may be among the unwritten ones.
+func (r *series) target(f file, number uint64, slot int64, data []byte) int64 {
+	if at := f.decodeSlot(slot, data); at != 0 {
+		return at
+	}
+	kept, _ := r.unwritten.Load(segmentOf(number))
+	slots, _ := kept.(map[int64]int64)
+	return slots[slot]
+}
+
 // readTable reads a segment up to its first frame. What a file that is cut short lacks is empty.
 func (r *series) readTable(f file) ([]byte, error) {
 	data := make([]byte, r.firstFrame())
@@ -96,13 +106,7 @@ func (r *series) peek(kind byte, number uint64) (got found, err error) {
 	if err := unlessDamaged(broken); err != nil {
 		return got, err
 	}
-	at := f.decodeSlot(slot, data)
-	if at == 0 {
-		kept, _ := r.unwritten.Load(segmentOf(number))
-		slots, _ := kept.(map[int64]int64)
-		at = slots[slot]
-	}
-	switch at {
+	switch at := r.target(f, number, slot, data); at {
 	case 0:
 		return got, cmp.Or(broken, damaged(f.name, "it has lost a record"))
 	case noFrame:
@@ -348,7 +352,7 @@ func (r *series) starts(f file, last, written uint64) (list []start, whole bool,
 	for number := segmentOf(last) * segmentNumbers; segmentOf(number) == segmentOf(last); number++ {
 		for _, kind := range []byte(r.kinds) {
 			slot := r.slotOf(kind, number)
-			if at := f.decodeSlot(slot, table[slot:]); at > noFrame {
+			if at := r.target(f, number, slot, table[slot:]); at > noFrame {
 				list = append(list, start{at, number > last})
 			} else if at == 0 && number > last && number <= written {
 				whole = false
