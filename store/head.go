@@ -1,6 +1,7 @@
 package store
 
 import (
+	"bytes"
 	"cmp"
 	"encoding/binary"
 	"errors"
@@ -42,6 +43,9 @@ func (d disk) openHead() (f *os.File, h head, flaw, err error) {
 	_, bad, err := readPages(in.File, data, 0)
 	if err != nil && !errors.Is(err, io.EOF) {
 		return nil, h, nil, err
+	}
+	if !bytes.Equal(data[:size], data[pageSize:][:size]) { // after a torn write, the earlier one is no copy
+		flaw = damaged(headFile, "its two pages differ")
 	}
 	for page := range slices.Chunk(data, pageSize) {
 		var one head
