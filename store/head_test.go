@@ -1,6 +1,7 @@
 package store
 
 import (
+	"errors"
 	"os"
 	"path/filepath"
 	"testing"
@@ -20,4 +21,16 @@ func TestATornHeadGetsItsCopy(t *testing.T) {
 	kill(s)
 	changeByte(t, path, 3, 1)
 	o.check(t, open(t, s.dir, Options{unsynced: true}), "from the second page")
+}
+
+// After an orderly stop the redo log can be made anew, but only until the next write.
+func TestTheFirstWriteMakesTheRedoLogCount(t *testing.T) {
+	dir, _, _ := withTwoRecords(t)
+	s := open(t, dir, Options{unsynced: true})
+	must(t, s.SetMeta("vote", nil))
+	kill(s)
+	must(t, os.Remove(filepath.Join(dir, redoFile)))
+	if _, err := Open(dir, Options{Log: quiet}); !errors.Is(err, ErrDamaged) {
+		t.Errorf("%v, want ErrDamaged", err)
+	}
 }
