@@ -28,6 +28,13 @@ type hashes struct {
 	mu    sync.RWMutex
 	fresh map[uint64][]uint64 // numbers by hash
 	runs  []*run              // oldest first
+	held  heldRun
+}
+
+// heldRun stands in for the first runs, while one is damaged and no new one can be written.
+type heldRun struct {
+	pairs []pair // in order
+	last  uint64 // the last flush that it has
 }
 
 const (
@@ -114,7 +121,14 @@ func (x *hashes) search(hash uint64) (numbers []uint64, broken *run, err error) 
 	x.mu.RLock()
 	defer x.mu.RUnlock()
 	numbers = slices.Clone(x.fresh[hash])
+	at, _ := slices.BinarySearchFunc(x.held.pairs, pair{hash: hash}, pair.compare)
+	for ; at < len(x.held.pairs) && x.held.pairs[at].hash == hash; at++ {
+		numbers = append(numbers, x.held.pairs[at].number)
+	}
 	for _, r := range x.runs {
+		if r.last <= x.held.last {
+			continue
+		}
 		if numbers, err = r.search(numbers, hash); err != nil {
 			return nil, r, err
 		}
@@ -218,17 +232,37 @@ func (x *hashes) replace(old, from []*run) error {
 	return nil
 }
 
-// rebuild replaces all runs, unless the broken one is gone by now.
+// rebuild replaces all runs, unless the broken one is gone by now. If it cannot write, it holds their entries in memory.
 func (x *hashes) rebuild(broken *run) (err error) {
 	x.merging.Lock()
 	defer x.merging.Unlock()
-	old, _, _ := x.snapshot()
+	old, flushes, _ := x.snapshot()
 	if !slices.Contains(old, broken) {
 		return nil
 	}
-	if x.readOnly {
-		return x.rebuildInMemory()
+	if !x.readOnly {
+		err = x.rewrite(old)
 	}
+	var held heldRun
+	if x.readOnly || outOfSpace(err) {
+		if broken.last <= x.held.last {
+			return nil
+		}
+		held.last = flushes
+		err = x.source(func(key []byte, number uint64) { held.pairs = append(held.pairs, pair{x.hash(key), number}) })
+		slices.SortFunc(held.pairs, pair.compare)
+	}
+	if err != nil {
+		return fmt.Errorf("rebuild %s: %w", x.name, err)
+	}
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	x.held = held
+	return nil
+}
+
+// rewrite replaces runs by one with all entries of the source.
+func (x *hashes) rewrite(old []*run) (err error) {
 	scratch := x.scratch(x.name + "/scratch")
 	defer scratch.discard()
 	if err := os.MkdirAll(filepath.Join(x.dir, x.name), 0o700); err != nil {
@@ -241,20 +275,9 @@ func (x *hashes) rebuild(broken *run) (err error) {
 		}
 	})
 	if err := errors.Join(err, unread, scratch.flush()); err != nil {
-		return fmt.Errorf("rebuild %s: %w", x.name, err)
+		return err
 	}
 	return x.replace(old, scratch.runs)
-}
-
-func (x *hashes) rebuildInMemory() error {
-	if err := x.source(x.add); err != nil {
-		return fmt.Errorf("rebuild %s: %w", x.name, err)
-	}
-	x.mu.Lock()
-	defer x.mu.Unlock()
-	x.close()
-	x.runs = nil
-	return nil
 }
 
 // scratch returns an empty index for a while.

@@ -177,6 +177,7 @@ func (r *series) each(segment uint64, visit func(number uint64, data []byte) err
 	if err := cmp.Or(err, broken); err != nil {
 		return err
 	}
+	f.found = nil // a bad page stays after its records are repaired, so the caller names what it misses
 	_, err = f.scanSound(r.firstFrame(), size, func(at int64, h frame, data []byte) error {
 		if slot := r.slotOf(h.kind, h.number); f.decodeSlot(slot, table[slot:]) != at {
 			return nil
@@ -317,6 +318,7 @@ func (r *series) freeIn(segment, last, written uint64) error {
 	defer f.Close()
 	starts, whole, err := r.starts(f, last, written)
 	if err == nil && !whole { // or a hole could take a frame that has only lost its slot
+		delete(r.scanned, segment)
 		r.rebuildTable(segment)
 		starts, _, err = r.starts(f, last, written)
 	}
