@@ -241,31 +241,39 @@ func (s *Survey) missing() (list []Problem) {
 	return list[s.nameless():]
 }
 
-// Accusations lists who accuses whom. Only nodes in the cluster and era of most answers count, because elsewhere
-// the numbers are those of other members.
-func (s *Survey) Accusations() []api.Accusation {
-	type membership struct {
-		cluster bft.Hash
-		era     uint64
-		nodes   int
-	}
-	of := func(st api.Status) membership { return membership{st.Cluster, st.Era, st.Nodes} }
-	var usual membership
+// membership is what gives the numbers of nodes their meaning.
+type membership struct {
+	cluster bft.Hash
+	era     uint64
+	nodes   int
+}
+
+func membershipOf(st api.Status) membership { return membership{st.Cluster, st.Era, st.Nodes} }
+
+// usual returns the membership of most answers, so that a faulty node cannot choose it.
+func (s *Survey) usual() (usual membership) {
 	votes := map[membership]int{}
 	for _, a := range s.Answers {
-		if m := of(a.Status); a.Err == nil {
+		if m := membershipOf(a.Status); a.Err == nil {
 			if votes[m]++; votes[m] > votes[usual] {
 				usual = m
 			}
 		}
 	}
-	q, err := bft.NewQuorum(s.Nodes())
+	return usual
+}
+
+// Accusations lists who accuses whom. Only nodes of the usual membership count, because elsewhere the numbers are those of
+// other members.
+func (s *Survey) Accusations() []api.Accusation {
+	usual := s.usual()
+	q, err := bft.NewQuorum(usual.nodes)
 	if err != nil {
 		return nil
 	}
 	seen := make(health.Sightings, q.All())
 	for _, a := range s.Answers {
-		if a.Err != nil || of(a.Status) != usual || !q.Valid(bft.ID(a.Node)) {
+		if a.Err != nil || membershipOf(a.Status) != usual || !q.Valid(bft.ID(a.Node)) {
 			continue
 		}
 		if seen[a.Node] == nil {
@@ -363,14 +371,7 @@ func (s *Survey) links() (list []Problem) {
 }
 
 // Nodes returns the number of nodes in the cluster, or 0 if no node answered.
-func (s *Survey) Nodes() int {
-	for _, a := range s.Answers {
-		if a.Err == nil {
-			return a.Status.Nodes
-		}
-	}
-	return 0
-}
+func (s *Survey) Nodes() int { return s.usual().nodes }
 
 // Spare returns how many more nodes can fail before the cluster stops. It is negative
 // if too many have failed already. A node has failed if it has a problem of its own. A

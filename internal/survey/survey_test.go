@@ -111,6 +111,14 @@ func TestProblems(t *testing.T) {
 			s.setPeer(2, 1, func(p *api.Peer) { p.Faults = 5 })
 			s.Answers[2].Status.Era++
 		}, "node 2 is in era", 1, "degraded, 1 problem: no further node may fail"},
+		{"the accused claims to be alone", func(s *Survey) {
+			s.setPeer(2, 0, func(p *api.Peer) { p.Faults = 5 })
+			s.Answers[0] = healthy(1).Answers[0]
+		}, "node 0 violated the protocol", 1, "degraded, 1 problem: no further node may fail"},
+		{"the accused claims more members", func(s *Survey) {
+			s.setPeer(2, 0, func(p *api.Peer) { p.Faults = 5 })
+			s.Answers[0] = healthy(7).Answers[0]
+		}, "node 0 violated the protocol", 1, "degraded, 1 problem: no further node may fail"},
 		{"a damaged accusation", func(s *Survey) {
 			s.Answers[2].Status.AccusationTrouble = "it is damaged"
 		}, "node 2 reports: it is damaged", 1, "degraded, 1 problem: 1 more node may fail"},
