@@ -222,9 +222,7 @@ type incomingBody struct {
 }
 
 func newIncomingBodies(limit int64) *incomingBodies {
-	q := newQuota("bodies", limit)
-	q.indivisible = true
-	return &incomingBodies{quota: q, all: map[*incomingBody]struct{}{}}
+	return &incomingBodies{quota: newQuota("bodies", limit), all: map[*incomingBody]struct{}{}}
 }
 
 // add registers a body that begins now. room is for its bytes. While the client sends, the

@@ -7,8 +7,6 @@ import "sync"
 type quota struct {
 	name  string // in metrics and logs
 	Limit int64
-	// indivisible says that one request may need all that an account can have, piece by piece.
-	indivisible bool
 
 	mu       sync.Mutex
 	used     int64
@@ -20,15 +18,16 @@ func newQuota(name string, limit int64) *quota {
 	return &quota{name: name, Limit: limit, accounts: map[string]int64{}, tokens: map[string]map[string]int64{}}
 }
 
-// acquire gives n units to a client, if it can have them. It never waits.
-func (q *quota) acquire(client string, n int64) bool {
+// acquire gives n units to a client's request, if it can have them. It never waits. What the request has held so far does not count
+// against its token, because one request may need all that an account can have.
+func (q *quota) acquire(client string, held, n int64) bool {
 	account, shared := accountOf(client)
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	had, free := q.accounts[account], q.Limit-q.used-n
 	allows := func(had int64) bool {
-		left, own := free-had-n, q.tokens[account][client] // left counts twice: a unit taken is also one less that is free
-		return left >= 0 && (own == 0 || q.indivisible || 2*(own+n) <= left)
+		left, own := free-had-n, q.tokens[account][client]-held // left counts twice: a unit taken is also one less that is free
+		return left >= 0 && (own <= 0 || 2*(own+n) <= left)
 	}
 	if free < 0 || had > 0 && !allows(had) && !allows(had-q.excess(account, client)) {
 		return false
@@ -95,7 +94,7 @@ func (q *quota) reserve(w *reply) *reservation {
 }
 
 func (r *reservation) acquire(n int64) bool {
-	if !r.of.acquire(r.client, n) {
+	if !r.of.acquire(r.client, r.n, n) {
 		return false
 	}
 	if r.n == 0 {
