@@ -47,8 +47,9 @@ type Members struct {
 	saved  time.Time
 
 	mu       sync.Mutex
-	lists    TokenLists // also those that a full disk has refused
-	heard    map[string]bool
+	lists    TokenLists      // also those that a full disk has refused
+	heard    map[string]bool // since the start
+	sending  map[string]bool // at the last request
 	refused  map[string]bool // by their last answer
 	informed chan struct{}   // closed while enough sources have answered
 	checked  map[Hash]Claims
@@ -56,7 +57,7 @@ type Members struct {
 
 // NewMembers starts with the stored lists.
 func NewMembers(conf MembersConfig) *Members {
-	m := &Members{conf: conf, informed: make(chan struct{}), saving: make(chan struct{}, 1), lists: TokenLists{}, heard: map[string]bool{}, refused: map[string]bool{}, checked: map[Hash]Claims{}}
+	m := &Members{conf: conf, informed: make(chan struct{}), saving: make(chan struct{}, 1), lists: TokenLists{}, heard: map[string]bool{}, sending: map[string]bool{}, refused: map[string]bool{}, checked: map[Hash]Claims{}}
 	m.review()
 	return m
 }
@@ -165,7 +166,7 @@ func (m *Members) Await(ctx context.Context) error {
 // doubt returns why the lists may lack a revocation, or nil. The caller holds the lock.
 func (m *Members) doubt() error {
 	switch {
-	case len(m.refused) > m.conf.Spare:
+	case len(m.refused) > m.conf.Spare, len(m.refused) > 0 && len(m.sending) == 0: // a source that waits may hold a revocation
 		return fmt.Errorf("%w: %d of its sources refuse its own token, or cannot tell either", ErrUninformed, len(m.refused))
 	case len(m.heard) < m.conf.Sources:
 		return fmt.Errorf("%w: %d other nodes must have answered since the start, and %d have", ErrUninformed, m.conf.Sources, len(m.heard))
@@ -223,7 +224,7 @@ func (m *Members) Heard(ctx context.Context, source string, signed [][]byte) err
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if !errors.Is(err, ErrTokenList) {
-		m.heard[source] = true
+		m.heard[source], m.sending[source] = true, true
 		delete(m.refused, source)
 		m.review()
 	}
@@ -235,6 +236,15 @@ func (m *Members) Refused(source string) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.refused[source] = true
+	delete(m.sending, source)
+	m.review()
+}
+
+// Missed notes that a source has not answered.
+func (m *Members) Missed(source string) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	delete(m.sending, source)
 	m.review()
 }
 

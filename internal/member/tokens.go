@@ -69,6 +69,8 @@ func followTokenLists(ctx context.Context, to *access.Members, sources []follow.
 			lists, err := source.API.TokenLists(ctx)
 			if refusal, is := errors.AsType[*client.Error](err); is && (refusal.Status == http.StatusUnauthorized || refusal.Code == api.CodeNotReady) {
 				to.Refused(source.Name)
+			} else if err != nil {
+				to.Missed(source.Name)
 			}
 			if err != nil {
 				return false // the follower reports a source that is down
@@ -83,7 +85,9 @@ func followTokenLists(ctx context.Context, to *access.Members, sources []follow.
 		asking.Go(func() {
 			for failed := (pace.Backoff{Min: 100 * time.Millisecond, Max: access.ListPause}); ctx.Err() == nil; {
 				pause := access.ListPause
-				if !ask() {
+				if ask() {
+					failed.Reset()
+				} else {
 					pause = failed.Next()
 				}
 				_ = pace.Sleep(ctx, pause) // the loop ends with ctx

@@ -2,11 +2,15 @@ package member
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"log/slog"
+	"net/http"
+	"net/http/httptest"
 	"sync"
 	"testing"
 
+	"abad/api"
 	"abad/client"
 	"abad/internal/access"
 	"abad/internal/follow"
@@ -89,6 +93,40 @@ func TestAFollowerThatIsRefusedTakesNoMemberTokens(t *testing.T) {
 		t.Fatal(err)
 	}
 	testnet.Eventually(t, "the token ends", func() bool { return verdict(first, leaked) != nil && verdict(last, leaked) != nil })
+}
+
+// The only node that runs has restarted, so it takes a revocation but does not pass it on.
+func TestAFollowerWhoseOnlyRunningSourceWaits(t *testing.T) {
+	tier.Slow(t)
+	h := load(t, newHomes(t, 4)[0])
+	leaked := issue(t, h, "leaked")
+	follower := issuers(t.TempDir(), h.Roster, nil, 3, 1, quiet)
+	var sources []follow.Peer
+	for i := range 4 {
+		source := http.NotFoundHandler() // it does not run
+		if i == 0 {
+			source = http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+				w.Header().Set("Content-Type", "application/json")
+				w.WriteHeader(http.StatusServiceUnavailable)
+				_ = json.NewEncoder(w).Encode(api.Error{Error: "it waits", Code: api.CodeNotReady})
+			})
+		}
+		served := httptest.NewServer(source)
+		t.Cleanup(served.Close)
+		c, err := client.New(client.Config{URL: served.URL})
+		if err != nil {
+			t.Fatal(err)
+		}
+		t.Cleanup(c.Close)
+		sources = append(sources, follow.Peer{Name: served.URL, API: c})
+		if err := follower.Heard(t.Context(), served.URL, nil); err != nil { // before the outage
+			t.Fatal(err)
+		}
+	}
+	var following sync.WaitGroup
+	following.Go(func() { followTokenLists(t.Context(), follower, sources, quiet) })
+	t.Cleanup(following.Wait)
+	testnet.Eventually(t, "the token ends", func() bool { return errors.Is(verdict(follower, leaked), access.ErrUninformed) })
 }
 
 // A home from a backup revokes a token while the nodes with a later list are down.
