@@ -168,6 +168,8 @@ type LogLevel struct {
 // that one member issues and all nodes accept.
 type TokenLists struct {
 	Lists [][]byte `json:"lists"`
+	// Waiting says that the sender may have missed a revocation, and so takes no member tokens.
+	Waiting bool `json:"waiting,omitempty"`
 }
 
 // Range is the blocks from First to Last.

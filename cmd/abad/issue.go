@@ -146,6 +146,9 @@ func fetchTokenLists(c *cli.Context, h *home.Home) (access.TokenLists, error) {
 				return err
 			}
 		}
+		if lists.Waiting {
+			return fmt.Errorf("the node %w", access.ErrUninformed)
+		}
 		return err
 	})
 	if need := h.Roster.Quorum().Amplify(); errs[h.Self] != nil && answered(errs) < need {

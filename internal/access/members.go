@@ -49,7 +49,8 @@ type Members struct {
 	mu       sync.Mutex
 	lists    TokenLists      // also those that a full disk has refused
 	heard    map[string]bool // since the start
-	sending  map[string]bool // at the last request
+	sure     map[string]bool // those that were informed themselves at the last request
+	waiting  map[string]bool // those that were not, by their last answer
 	refused  map[string]bool // by their last answer
 	informed chan struct{}   // closed while enough sources have answered
 	checked  map[Hash]Claims
@@ -57,7 +58,10 @@ type Members struct {
 
 // NewMembers starts with the stored lists.
 func NewMembers(conf MembersConfig) *Members {
-	m := &Members{conf: conf, informed: make(chan struct{}), saving: make(chan struct{}, 1), lists: TokenLists{}, heard: map[string]bool{}, sending: map[string]bool{}, refused: map[string]bool{}, checked: map[Hash]Claims{}}
+	m := &Members{
+		conf: conf, informed: make(chan struct{}), saving: make(chan struct{}, 1), lists: TokenLists{}, checked: map[Hash]Claims{},
+		heard: map[string]bool{}, sure: map[string]bool{}, waiting: map[string]bool{}, refused: map[string]bool{},
+	}
 	m.review()
 	return m
 }
@@ -166,8 +170,10 @@ func (m *Members) Await(ctx context.Context) error {
 // doubt returns why the lists may lack a revocation, or nil. The caller holds the lock.
 func (m *Members) doubt() error {
 	switch {
-	case len(m.refused) > m.conf.Spare, len(m.refused) > 0 && len(m.sending) == 0: // a source that waits may hold a revocation
-		return fmt.Errorf("%w: %d of its sources refuse its own token, or cannot tell either", ErrUninformed, len(m.refused))
+	case len(m.refused) > m.conf.Spare, len(m.refused) > 0 && len(m.sure) == 0: // such a source may hold a revocation
+		return fmt.Errorf("%w: %d of its sources do not accept its own token", ErrUninformed, len(m.refused))
+	case len(m.waiting) > 0 && len(m.sure) == 0:
+		return fmt.Errorf("%w: the sources that answer cannot tell either", ErrUninformed)
 	case len(m.heard) < m.conf.Sources:
 		return fmt.Errorf("%w: %d other nodes must have answered since the start, and %d have", ErrUninformed, m.conf.Sources, len(m.heard))
 	}
@@ -220,12 +226,24 @@ func (m *Members) Take(ctx context.Context, signed [][]byte) error {
 
 // Heard is [Members.Take] for all lists of a peer or a source.
 func (m *Members) Heard(ctx context.Context, source string, signed [][]byte) error {
+	return m.hear(ctx, source, signed, m.sure)
+}
+
+// HeardWaiting is [Members.Heard] for a source that is not informed itself. It counts only beside one that is, so that a chain of
+// followers waits for its first link, and a circle does not wait for itself.
+func (m *Members) HeardWaiting(ctx context.Context, source string, signed [][]byte) error {
+	return m.hear(ctx, source, signed, m.waiting)
+}
+
+func (m *Members) hear(ctx context.Context, source string, signed [][]byte, kind map[string]bool) error {
 	err := m.Take(ctx, signed)
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if !errors.Is(err, ErrTokenList) {
-		m.heard[source], m.sending[source] = true, true
+		delete(m.sure, source)
+		delete(m.waiting, source)
 		delete(m.refused, source)
+		m.heard[source], kind[source] = true, true
 		m.review()
 	}
 	return err
@@ -236,7 +254,7 @@ func (m *Members) Refused(source string) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.refused[source] = true
-	delete(m.sending, source)
+	delete(m.sure, source)
 	m.review()
 }
 
@@ -244,7 +262,7 @@ func (m *Members) Refused(source string) {
 func (m *Members) Missed(source string) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	delete(m.sending, source)
+	delete(m.sure, source)
 	m.review()
 }
 

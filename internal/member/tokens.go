@@ -75,12 +75,16 @@ func followTokenLists(ctx context.Context, to *access.Members, sources []follow.
 			if err != nil {
 				return false // the follower reports a source that is down
 			}
-			if err := to.Heard(ctx, source.Name, lists.Lists); err != nil && !errors.Is(err, context.Cause(ctx)) {
+			heard := to.Heard
+			if lists.Waiting {
+				heard = to.HeardWaiting
+			}
+			if err := heard(ctx, source.Name, lists.Lists); err != nil && !errors.Is(err, context.Cause(ctx)) {
 				if due, _ := warnings.Allow(source.Name, time.Now()); due {
 					log.Warn("cannot keep a source's lists of tokens", "source", source.Name, "err", err)
 				}
 			}
-			return true
+			return !lists.Waiting
 		}
 		asking.Go(func() {
 			for failed := (pace.Backoff{Min: 100 * time.Millisecond, Max: access.ListPause}); ctx.Err() == nil; {

@@ -7,6 +7,7 @@ import (
 	"log/slog"
 	"net/http"
 	"net/http/httptest"
+	"slices"
 	"sync"
 	"testing"
 
@@ -32,17 +33,27 @@ func issue(t *testing.T, h *home.Home, name string) access.Token {
 	return token
 }
 
-// copyLists serves the lists of from, and returns those of a follower that has just started to copy them.
-func copyLists(t *testing.T, r home.Roster, from *access.Members, token access.Token) *access.Members {
+// serveLists returns a source. It requires a token if it gets one.
+func serveLists(t *testing.T, from *access.Members, token access.Token) follow.Peer {
 	url, _ := apitest.Serve(t, server.Config{Node: apitest.New(), Issuers: from, Policy: func() access.Policy { return access.Policy{Enforced: token != ""} }})
 	source, err := client.New(client.Config{URL: url, Token: string(token)})
 	if err != nil {
 		t.Fatal(err)
 	}
-	to := issuers(t.TempDir(), r, nil, 1, 0, quiet)
+	t.Cleanup(source.Close)
+	return follow.Peer{Name: url, API: source}
+}
+
+func startCopying(t *testing.T, to *access.Members, sources ...follow.Peer) {
 	var following sync.WaitGroup
-	following.Go(func() { followTokenLists(t.Context(), to, []follow.Peer{{Name: url, API: source}}, quiet) })
-	t.Cleanup(func() { following.Wait(); source.Close() })
+	following.Go(func() { followTokenLists(t.Context(), to, sources, quiet) })
+	t.Cleanup(following.Wait)
+}
+
+// copyLists serves the lists of from, and returns those of a follower that has just started to copy them.
+func copyLists(t *testing.T, r home.Roster, from *access.Members, token access.Token) *access.Members {
+	to := issuers(t.TempDir(), r, nil, 1, 0, quiet)
+	startCopying(t, to, serveLists(t, from, token))
 	return to
 }
 
@@ -81,6 +92,47 @@ func TestARevocationPassesAChainOfFollowers(t *testing.T) {
 	}
 }
 
+// Each of three followers copies from a node and from the other two.
+func TestACircleOfFollowers(t *testing.T) {
+	tier.Slow(t)
+	h := load(t, newHomes(t, 4)[0])
+	kept, leaked := issue(t, h, "kept"), issue(t, h, "leaked")
+	if _, err := h.RevokeMemberToken(nil, "leaked"); err != nil {
+		t.Fatal(err)
+	}
+	all := []*access.Members{issuers(h.Dir, h.Roster, h.NodeKey, 0, 0, quiet)}
+	for range 3 {
+		all = append(all, issuers(t.TempDir(), h.Roster, nil, 2, 1, quiet))
+	}
+	var sources []follow.Peer
+	for _, m := range all {
+		sources = append(sources, serveLists(t, m, ""))
+	}
+	for i := 1; i < len(all); i++ {
+		startCopying(t, all[i], slices.Delete(slices.Clone(sources), i, i+1)...)
+	}
+	for _, follower := range all[1:] {
+		testnet.Eventually(t, "the valid token works", func() bool { return verdict(follower, kept) == nil })
+		if err := verdict(follower, leaked); !errors.Is(err, access.ErrRevoked) {
+			t.Errorf("the revoked token: %v", err)
+		}
+	}
+}
+
+// Only a node that has just restarted knows of a revocation. The follower's other source is cut off from it.
+func TestARevocationFromASourceThatWaits(t *testing.T) {
+	tier.Slow(t)
+	h := load(t, newHomes(t, 4)[0])
+	leaked := issue(t, h, "leaked")
+	if _, err := h.RevokeMemberToken(nil, "leaked"); err != nil {
+		t.Fatal(err)
+	}
+	waits, stale := issuers(h.Dir, h.Roster, h.NodeKey, 2, 0, quiet), issuers(t.TempDir(), h.Roster, nil, 0, 0, quiet)
+	follower := issuers(t.TempDir(), h.Roster, nil, 1, 1, quiet)
+	startCopying(t, follower, serveLists(t, waits, ""), serveLists(t, stale, ""))
+	testnet.Eventually(t, "the token ends", func() bool { return errors.Is(verdict(follower, leaked), access.ErrRevoked) })
+}
+
 // A follower whose own token is revoked gets no more lists, so neither it nor those behind it go by the old ones.
 func TestAFollowerThatIsRefusedTakesNoMemberTokens(t *testing.T) {
 	tier.Slow(t)
@@ -95,7 +147,7 @@ func TestAFollowerThatIsRefusedTakesNoMemberTokens(t *testing.T) {
 	testnet.Eventually(t, "the token ends", func() bool { return verdict(first, leaked) != nil && verdict(last, leaked) != nil })
 }
 
-// The only node that runs has restarted, so it takes a revocation but does not pass it on.
+// The only node that runs has restarted, so it takes a revocation, but not the follower's own member token.
 func TestAFollowerWhoseOnlyRunningSourceWaits(t *testing.T) {
 	tier.Slow(t)
 	h := load(t, newHomes(t, 4)[0])
@@ -123,9 +175,7 @@ func TestAFollowerWhoseOnlyRunningSourceWaits(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	var following sync.WaitGroup
-	following.Go(func() { followTokenLists(t.Context(), follower, sources, quiet) })
-	t.Cleanup(following.Wait)
+	startCopying(t, follower, sources...)
 	testnet.Eventually(t, "the token ends", func() bool { return errors.Is(verdict(follower, leaked), access.ErrUninformed) })
 }
 

@@ -13,12 +13,9 @@ import (
 // tokenListsPath needs only the role read, also for POST: a list proves itself.
 const tokenListsPath = "/v1/token-lists"
 
-// getTokenLists answers only with lists that the server itself would rely on, because a follower takes its word.
 func (s *Server) getTokenLists(r *http.Request) (any, error) {
-	if err := s.conf.Issuers.Await(r.Context()); err != nil {
-		return nil, problemf(http.StatusServiceUnavailable, "this node %v", err).withCode(api.CodeNotReady).withRetry().withHint("use another node")
-	}
-	return api.TokenLists{Lists: s.conf.Issuers.Lists().Signed()}, nil
+	waiting := s.conf.Issuers.Await(r.Context()) != nil // first, so that the lists are at least as new
+	return api.TokenLists{Lists: s.conf.Issuers.Lists().Signed(), Waiting: waiting}, nil
 }
 
 // postTokenLists lets a member revoke a token at once, and while its own node is down.
