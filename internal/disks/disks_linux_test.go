@@ -21,12 +21,18 @@ var number = regexp.MustCompile(`[0-9a-f]*[0-9][0-9a-f]*`)
 // kinds returns the newest file of each kind that has bytes. What was set aside is left out.
 func (s *subject) kinds() map[string]string {
 	kinds := map[string]string{}
-	check(s.t, filepath.Walk(s.data, func(path string, info fs.FileInfo, err error) error {
-		if name := strings.TrimPrefix(path, s.data+"/"); err == nil && info.Mode().IsRegular() && info.Size() > 0 && !strings.Contains(name, "damaged") {
-			kinds[number.ReplaceAllString(name, "N")] = path
-		}
-		return err
-	}))
+	dirs := []string{s.data}
+	if s.role == "publisher" { // its store is a follower's
+		dirs = []string{filepath.Join(s.dir, "tiles"), filepath.Join(s.dir, "tlog")}
+	}
+	for _, dir := range dirs {
+		check(s.t, filepath.Walk(dir, func(path string, info fs.FileInfo, err error) error {
+			if name := strings.TrimPrefix(path, dir+"/"); err == nil && info.Mode().IsRegular() && info.Size() > 0 && !strings.Contains(name, "damaged") {
+				kinds[number.ReplaceAllString(name, "N")] = path
+			}
+			return err
+		}))
+	}
 	return kinds
 }
 

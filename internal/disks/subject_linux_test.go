@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"crypto/rand"
+	"encoding/json"
 	"fmt"
 	"io"
 	"net/http"
@@ -28,7 +29,7 @@ func TestMain(m *testing.M) {
 	}, "../../cmd/abad", "../../examples/counter"))
 }
 
-// subject is a node, a follower or a host on a disk of its own, with a cluster beside it.
+// subject is a node, a follower, one that publishes tiles, or a host. It has a disk of its own, and a cluster beside it.
 type subject struct {
 	t         *testing.T
 	role      string
@@ -43,7 +44,7 @@ type subject struct {
 
 // eachRole runs a test with a subject of each role.
 func eachRole(t *testing.T, kind string, nodes int, test func(*testing.T, *subject)) {
-	for _, role := range []string{"node", "follower", "host"} {
+	for _, role := range []string{"node", "follower", "publisher", "host"} {
 		t.Run(role, func(t *testing.T) {
 			if role != "node" {
 				nodes = 1
@@ -70,8 +71,11 @@ func newSubject(t *testing.T, role string, d *disk, nodes int) *subject {
 	switch role {
 	case "node":
 		s.url, s.command = s.node, []string{program, "start", "--home", s.dir}
-	case "follower":
+	case "follower", "publisher":
 		s.command = []string{program, "follow", "--home", s.dir, "--key", filepath.Join(homes, "node0", "cluster.toml"), "--api", s.node, "--port", port}
+		if role == "publisher" {
+			s.command = append(s.command, "--tiles", filepath.Join(s.dir, "tiles"), "--origin", "log.example/test")
+		}
 	case "host":
 		s.data, s.command = s.dir, []string{counter, "--dir", s.dir, "--api", s.node, "--listen", "127.0.0.1:" + port}
 	}
@@ -161,6 +165,26 @@ func (s *subject) works() {
 		return ok
 	})
 	s.until("the whole log", func() bool { _, ok := s.try(program, "log", "--api", s.url); return ok })
+	if s.role == "publisher" {
+		s.until("all tiles", s.hasTiles)
+	}
+}
+
+// hasTiles reports whether the subject serves a checkpoint of the whole log, and the tiles of its leaves.
+func (s *subject) hasTiles() bool {
+	var status struct{ Values int }
+	var size int
+	_, rest, _ := strings.Cut(s.get("/tlog/checkpoint"), "\n")
+	fmt.Sscan(rest, &size)
+	ok := json.Unmarshal([]byte(s.get("/v1/status")), &status) == nil && size > 0 && size >= status.Values
+	for n := 0; ok && n*256 < size; n++ {
+		tile := fmt.Sprintf("%03d", n)
+		if width := size - n*256; width < 256 {
+			tile += fmt.Sprint(".p/", width)
+		}
+		ok = s.get("/tlog/tile/0/"+tile) != "" && s.get("/tlog/tile/entries/"+tile) != ""
+	}
+	return ok
 }
 
 var impatient = &http.Client{Timeout: 3 * time.Second}
