@@ -1,6 +1,7 @@
 package disks
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -70,6 +71,42 @@ func TestAChangedByteOnBtrfs(t *testing.T) {
 		s.blocks(300, 2000) // enough for a fold
 		restart(func() {})
 	})
+}
+
+// What peers have too comes back from them, also beside the store. Any other file there is named.
+func TestAChangedByteInTheHome(t *testing.T) {
+	tier.Release(t)
+	s := newSubject(t, "node", newDisk(t, "btrfs"), 4)
+	for _, home := range s.homes {
+		run(t, program, "member", "renew", "--home", home)
+	}
+	s.until("the next era", func() bool { return strings.Contains(s.get("/v1/eras"), `"era":2`) })
+	run(t, program, "token", "issue", "--home", s.dir, "client")
+	for name, repaired := range map[string]bool{"token-lists": true, "eras": true, "config.toml": false, "cluster.toml": false, "node.key": false, "coin.key": false} {
+		t.Log(name)
+		check(t, s.process.Stop())
+		path := filepath.Join(s.dir, name)
+		whole, err := os.ReadFile(path)
+		check(t, err)
+		s.disk.changeBytes(path, s.disk.pages(path)[:1])
+		if out, _ := exec.Command(program, "doctor", "--home", s.dir).CombinedOutput(); !strings.Contains(string(out), path) {
+			t.Errorf("doctor does not name %s:\n%s", name, out)
+		}
+		if s.start(); repaired {
+			s.until("the repair of "+name, func() bool { now, _ := os.ReadFile(path); return bytes.Equal(now, whole) })
+			s.works()
+		} else {
+			s.until("its end", s.ended)
+			check(t, errors.Join(os.Remove(path), os.WriteFile(path, whole, 0o600)))
+		}
+		if !strings.Contains(s.said(), path) {
+			t.Errorf("the node does not name %s:\n%s", name, s.said())
+		}
+		if !repaired {
+			s.start()
+			s.works()
+		}
+	}
 }
 
 // A page goes bad under a host that runs. The host names the file and exits, and its next start repairs the state.

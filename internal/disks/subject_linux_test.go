@@ -34,9 +34,10 @@ type subject struct {
 	t         *testing.T
 	role      string
 	disk      *disk
-	dir, data string // its home, and where in that it stores
-	url, node string // its own, and that of the node that takes values
-	scratch   string // not on the disk
+	dir, data string   // its home, and where in that it stores
+	url, node string   // its own, and that of the node that takes values
+	scratch   string   // not on the disk
+	homes     []string // of the nodes
 	command   []string
 	process   *proctest.Process
 	added     int // entries of the topic, or commands
@@ -63,9 +64,11 @@ func newSubject(t *testing.T, role string, d *disk, nodes int) *subject {
 		home := filepath.Join(homes, fmt.Sprint("node", i))
 		if i == 0 && role == "node" {
 			run(t, "cp", "-a", home, s.dir)
+			home = s.dir
 		} else {
 			t.Cleanup(proctest.Start(t, exec.Command(program, "start", "--home", home)).Kill)
 		}
+		s.homes = append(s.homes, home)
 	}
 	check(t, os.MkdirAll(s.dir, 0o700))
 	switch role {

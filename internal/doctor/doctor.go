@@ -130,6 +130,13 @@ func (e *examination) files() bool {
 		name += ", "
 	}
 	e.ok("home", "%snode %d of %d, %v; node.key and coin.key match the membership file", name, h.Self, len(h.Roster.Nodes), h.Roster)
+	_, eras := h.Introduction()
+	_, lists := home.ReadTokenLists(e.Dir)
+	for _, err := range []error{eras, lists} {
+		if err != nil {
+			e.warn("home", "check the disk; a running node gets the file from its peers", "%v", err)
+		}
+	}
 	if _, err := os.Stat(h.Data()); errors.Is(err, fs.ErrNotExist) && h.First {
 		e.ok("home", "the first start will create the store's directory")
 	} else if err != nil {

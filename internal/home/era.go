@@ -62,14 +62,17 @@ const introductionFile = "eras"
 
 // Introduction returns what this home knows.
 func (h *Home) Introduction() (i Introduction, err error) {
-	data, err := read(filepath.Join(h.Dir, introductionFile), maxRoster, false)
+	path := filepath.Join(h.Dir, introductionFile)
+	data, err := read(path, maxRoster, false)
 	if errors.Is(err, fs.ErrNotExist) {
 		i.Roster = h.Roster
 		i.Roster.Nodes = hashedPart(h.Roster.Nodes)
 		return i, nil
 	}
 	if err == nil {
-		i, err = ParseIntroduction(data)
+		if i, err = ParseIntroduction(data); err != nil {
+			err = fmt.Errorf("%s: %w", path, err)
+		}
 	}
 	i.Roster.Ended = h.Roster.Ended // the log may have been reopened since
 	return i, err
@@ -104,7 +107,7 @@ func ReadEras(e api.Eras) (i Introduction, err error) {
 	return ParseIntroduction(codec.Marshal(introductionWire{[]byte(e.Roster), links}))
 }
 
-// WriteFollowed makes the home of a follower remember an era.
+// WriteFollowed makes the home of a follower remember an era, or repairs what a node remembers.
 func (h *Home) WriteFollowed(i Introduction) error {
 	return replaceFile(filepath.Join(h.Dir, introductionFile), i.Encode(), 0o644)
 }

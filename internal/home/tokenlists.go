@@ -41,6 +41,9 @@ func ReadTokenLists(dir string) (access.TokenLists, error) {
 	if errors.Is(err, fs.ErrNotExist) {
 		return lists, nil
 	}
+	if system.BadRead(err) {
+		return lists, fmt.Errorf("%v: %w", err, access.ErrTokenList)
+	}
 	if err == nil {
 		data, err = release.Text(path, data)
 	}

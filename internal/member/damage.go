@@ -3,6 +3,7 @@ package member
 import (
 	"context"
 	"errors"
+	"fmt"
 	"log/slog"
 	"sync/atomic"
 	"time"
@@ -130,6 +131,25 @@ func (l *life) replaceStore(ctx context.Context, damage error) (news, error) {
 		return news{event: replaced}, setAside(log, h.Data())
 	}
 	return l.await(ctx, replace, lookWithoutNode(h).run)
+}
+
+// repairEras replaces damaged proofs of earlier eras by those of f+1 peers. The node reads them when it opens.
+func (n *Node) repairEras(ctx context.Context) error {
+	h := n.Home
+	_, damage := h.Introduction()
+	if damage == nil {
+		return nil
+	}
+	n.log.Warn("cannot read the proofs of earlier eras; the other nodes supply them", "err", damage)
+	same := inquiry{check: func(i home.Introduction) (bool, bool) { return i.Roster.Hash() == h.Roster.Hash(), false }}
+	for pause := (pace.Backoff{Min: firstLookPause, Max: lastLinksPause}); pause.Wait(ctx) == nil; {
+		if theirs := askAfter(ctx, h, same, bft.IDSet{}).era; theirs != nil && h.WriteFollowed(*theirs) == nil {
+			if _, err := h.Introduction(); err == nil {
+				return fmt.Errorf("%w: the proofs of earlier eras are repaired", ErrReopen)
+			}
+		}
+	}
+	return nil
 }
 
 // lookWithoutNode looks whether the others have gone on to a later era.

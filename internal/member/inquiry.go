@@ -32,8 +32,8 @@ type inquiry struct {
 	patience time.Duration // 0: askTimeout
 }
 
-// askAfter asks peers for an era after that of a home. Strangers among the leaving count as gone, whatever era
-// they show.
+// askAfter asks peers for an era after that of a home, unless q has a check of its own. Strangers among the leaving count
+// as gone, whatever era they show.
 func askAfter(ctx context.Context, h *home.Home, q inquiry, leaving bft.IDSet) replies {
 	own := h.Roster
 	askAs := func(ctx context.Context, key ed25519.PrivateKey, peer bft.ID) ([]byte, error) {
@@ -55,10 +55,12 @@ func askAfter(ctx context.Context, h *home.Home, q inquiry, leaving bft.IDSet) r
 		}
 		return data, err
 	}
-	q.check = func(i home.Introduction) (later, proved bool) {
-		r := i.Roster
-		later = r.Cluster == own.Cluster && len(r.Ended) > len(own.Ended) && r.Ended.Extends(own.Ended)
-		return later, later && follows(i, own)
+	if q.check == nil {
+		q.check = func(i home.Introduction) (later, proved bool) {
+			r := i.Roster
+			later = r.Cluster == own.Cluster && len(r.Ended) > len(own.Ended) && r.Ended.Extends(own.Ended)
+			return later, later && follows(i, own)
+		}
 	}
 	said := q.run(ctx)
 	if unread.Load() {

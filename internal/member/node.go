@@ -134,7 +134,7 @@ func nodeConfig(h *home.Home) node.Config {
 			MemberBytes: int64(h.Config.Limits.MemberBytes),
 		},
 	}
-	if known, err := h.Introduction(); err == nil { // otherwise only those who are away miss it
+	if known, err := h.Introduction(); err == nil { // see [Node.repairEras]
 		conf.Introduction, conf.Links = known.Encode(), known.Links
 	}
 	conf.Former = Keys(h.Roster).Former
@@ -164,6 +164,7 @@ func (n *Node) runParts(ctx context.Context) error {
 		parts.Go(func() error { return n.api.Run(ctx) })
 	}
 	parts.Go(func() error { n.announce(ctx); return nil })
+	parts.Go(func() error { return n.repairEras(ctx) })
 	parts.Go(func() error {
 		n.replacing.finish(ctx, n.log, retention(n.Home.Config.Store).All(), n.Node.Status)
 		return nil
