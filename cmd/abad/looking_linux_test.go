@@ -37,6 +37,35 @@ func treeOf(t *testing.T, dir string) map[string]string {
 	return tree
 }
 
+// The node that answers is not that of a copy. So doctor reads the copy's store, and does not mind that it cannot be written.
+func TestDoctorOnACopyOfARunningNode(t *testing.T) {
+	tier.Slow(t)
+	t.Parallel()
+	dir := t.TempDir()
+	homes, _, err := lab.Create(filepath.Join(dir, "c"), 1, lab.Dealt, reserve(t, 1))
+	if err != nil {
+		t.Fatal(err)
+	}
+	start := func() *proctest.Process {
+		d := proctest.Start(t, program(t, "start", "--home", homes[0].Dir))
+		t.Cleanup(d.Kill)
+		abad(t, "status", "--wait", "60s", "--api", homes[0].API)
+		return d
+	}
+	d, copied := start(), filepath.Join(dir, "copy")
+	abad(t, "submit", "--api", homes[0].API, "one")
+	d.Kill()
+	proctest.Output(t, exec.Command("cp", "-a", homes[0].Dir, copied))
+	proctest.Output(t, exec.Command("chmod", "-R", "a-w", copied))
+	defer exec.Command("chmod", "-R", "u+w", copied).Run()
+	start()
+	for home, says := range map[string]string{homes[0].Dir: "in use by the node", copied: "1 values, all intact"} {
+		if out := proctest.Output(t, program(t, "doctor", "--home", home)); !strings.Contains(out, says) {
+			t.Errorf("%s:\n%s", home, out)
+		}
+	}
+}
+
 // Commands that only look leave a home as it is, and work on one that cannot be written.
 func TestLookingWritesNothing(t *testing.T) {
 	tier.Slow(t)
@@ -76,6 +105,7 @@ func TestLookingWritesNothing(t *testing.T) {
 					{"reopen --cluster " + cluster, ""},
 					{"token list --home " + node, "reader"},
 					{"member list --home " + node, ""},
+					{"member accusations --home " + node, ""},
 					{"health --home " + node, ""},
 					{"status --home " + node, ""},
 					{"status --cluster " + cluster, ""},

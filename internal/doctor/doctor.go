@@ -25,6 +25,7 @@ import (
 	"abad/internal/home"
 	"abad/internal/release"
 	"abad/internal/text"
+	"abad/store"
 )
 
 // Patient is the node to check.
@@ -169,9 +170,12 @@ func (e *examination) access() {
 	e.ok("api", "its TLS certificate is valid until %s", c.Leaf.NotAfter.UTC().Format(time.DateOnly))
 }
 
+// inUse reports whether a node runs in this home. One that answers with a status may run in the original of a copy.
+func (e *examination) inUse() bool { return e.locked || e.running && store.Free(e.home.Data()) != nil }
+
 // store reads the whole store if no process uses it.
 func (e *examination) store() {
-	if e.running || e.locked {
+	if e.inUse() {
 		e.ok("store", "in use by the node, which scrubs and repairs it; abad inspect checks all of it while the node is stopped")
 		return
 	}

@@ -80,7 +80,7 @@ func (e *examination) disk() {
 	took, err := timeSync(dir)
 	const mount = "run abad doctor as the node's user, and check the mount"
 	switch readOnly := errors.Is(err, fs.ErrPermission) || errors.Is(err, syscall.EROFS); {
-	case readOnly && !e.running && !e.locked:
+	case readOnly && !e.inUse():
 		e.warn("disk", "unless this is a copy, "+mount, "%s is read-only: no node can run there", dir)
 		return
 	case errors.Is(err, errors.ErrUnsupported):
