@@ -137,6 +137,13 @@ func (d *disk) fill() (free func()) {
 	return func() { check(d.t, os.RemoveAll(name)); d.sync() }
 }
 
+// quota turns on that of btrfs. The limit is in bytes, or "none".
+func (d *disk) quota() (limit func(to any)) {
+	run(d.t, "btrfs", "quota", "enable", d.dir)
+	run(d.t, "btrfs", "quota", "rescan", "--wait-norescan", d.dir)
+	return func(to any) { run(d.t, "btrfs", "qgroup", "limit", fmt.Sprint(to), d.dir) }
+}
+
 // used returns how many bytes the files under dir take.
 func used(dir string) (bytes int64) {
 	filepath.Walk(dir, func(_ string, info os.FileInfo, err error) error {

@@ -172,9 +172,7 @@ func (s *subject) resumes() {
 func TestAQuota(t *testing.T) {
 	tier.Release(t)
 	eachRole(t, "btrfs", 1, func(t *testing.T, s *subject) {
-		run(t, "btrfs", "quota", "enable", s.disk.dir)
-		run(t, "btrfs", "quota", "rescan", "--wait-norescan", s.disk.dir)
-		limit := func(to any) { run(t, "btrfs", "qgroup", "limit", fmt.Sprint(to), s.disk.dir) }
+		limit := s.disk.quota()
 		for round := range int64(6) {
 			s.disk.sync()
 			check(t, os.Truncate(s.file("log"), 0))
@@ -212,7 +210,6 @@ func TestAFullDiskThatCopiesOnWrite(t *testing.T) {
 				free()
 				s.resumes()
 			})
-			t.Run("pruning", func(t *testing.T) { prunesOnAFullDisk(t, newSubject(t, "node", newDisk(t, kind), 1)) })
 		})
 	}
 }
@@ -228,19 +225,39 @@ func (s *subject) share() {
 	run(s.t, "cp", append([]string{"-a", "--reflink=always", "-t", copies}, files...)...)
 }
 
-func prunesOnAFullDisk(t *testing.T, s *subject) {
+func TestPruningWithoutRoom(t *testing.T) {
+	tier.Release(t)
+	for _, role := range []string{"node", "follower", "publisher"} {
+		for _, kind := range []string{"btrfs", "xfs"} {
+			t.Run(role+" on a full "+kind, func(t *testing.T) {
+				s := newSubject(t, role, newDisk(t, kind), 1)
+				s.prunes(func() { s.disk.fill() })
+			})
+		}
+		t.Run(role+" at a quota", func(t *testing.T) {
+			s := newSubject(t, role, newDisk(t, "btrfs"), 1)
+			limit := s.disk.quota()
+			s.prunes(func() { s.disk.sync(); limit(used(s.dir)) })
+		})
+	}
+}
+
+// prunes checks that the subject starts and prunes when fill has left no room.
+func (s *subject) prunes(fill func()) {
+	t := s.t
 	s.blocks(100, 1_000_000)
 	s.blocks(1000, 1)
+	s.works()
 	check(t, s.process.Stop())
 	s.share()
 	config := filepath.Join(s.dir, "config.toml")
 	run(t, "mv", config, s.scratch) // so that it can be edited
 	check(t, os.Symlink(s.file("config.toml"), config))
-	s.disk.fill()
+	fill()
 	s.start() // the first start may live on what it deletes
 	s.halts()
 	s.process.Stop()
-	s.disk.fill()
+	fill()
 	text, err := os.ReadFile(config)
 	check(t, err)
 	before, rest, _ := strings.Cut(string(text), "\n[store]\n")
