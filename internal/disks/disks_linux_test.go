@@ -109,6 +109,35 @@ func TestAChangedByteInTheHome(t *testing.T) {
 	}
 }
 
+// The last page of each file of topics, ids and tiles goes bad while they are in use. An append has to read that page.
+func TestBadPagesBesideARunningStore(t *testing.T) {
+	tier.Release(t)
+	for _, role := range []string{"node", "follower", "publisher"} {
+		t.Run(role, func(t *testing.T) {
+			s := newSubject(t, role, newDisk(t, "btrfs"), 1)
+			restart := func() {
+				check(t, s.process.Stop())
+				s.start()
+				s.works()
+			}
+			s.blocks(300, 2000)
+			restart()
+			s.blocks(300, 1) // the topics write their journal
+			s.works()
+			for kind, path := range s.kinds() {
+				if role == "publisher" || strings.HasPrefix(kind, "topic") || strings.HasPrefix(kind, "ids") {
+					pages := s.disk.pages(path)
+					s.disk.changeBytes(path, pages[max(0, len(pages)-1):])
+				}
+			}
+			s.works()
+			s.blocks(300, 1)
+			s.works()
+			restart()
+		})
+	}
+}
+
 // A page goes bad under a host that runs. The host names the file and exits, and its next start repairs the state.
 func TestABadPageUnderARunningHost(t *testing.T) {
 	tier.Release(t)
