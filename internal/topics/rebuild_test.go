@@ -6,6 +6,7 @@ import (
 	"math/rand/v2"
 	"os"
 	"path/filepath"
+	"strings"
 	"sync/atomic"
 	"testing"
 
@@ -174,6 +175,21 @@ func TestWrongRecordsAreNeverServed(t *testing.T) {
 			})
 		}
 	}
+}
+
+// The log has named the damaged file only once, and perhaps before a restart.
+func TestTroubleNamesTheDamagedIndex(t *testing.T) {
+	testnet.Bubble(t, func(t *testing.T) {
+		r := newRig(t)
+		prunedHistory(1, r)
+		r.edit(indexDir, numbered(recordKey, 30), deleted)
+		r.moveAside()
+		r.start()
+		r.servesNothing()
+		if status, _ := r.Status(); !strings.Contains(status.Trouble, r.path(asideDirs[0])) {
+			t.Error(status.Trouble)
+		}
+	})
 }
 
 // The last node with records gets no new head, and comes back late. It has even pruned blocks that it has not applied.

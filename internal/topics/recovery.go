@@ -158,6 +158,9 @@ func (a *applier) fetchRecords(ctx context.Context) (trouble, err error) {
 		}
 		if trouble != nil {
 			a.update(func() { a.fetching = false })
+			if kept := asides(a.conf.Dir); len(kept) > 0 {
+				trouble = fmt.Errorf("%v; what is left of the damaged index is in %s", trouble, strings.Join(kept, " and "))
+			}
 			return fmt.Errorf("%w: %v", errNoSource, trouble), nil
 		}
 		if time.Since(began)*leastRate > time.Duration(len(got.Records))*time.Second { // a faulty peer could trickle for ever
