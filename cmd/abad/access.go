@@ -317,13 +317,13 @@ func removeToken(c *cli.Context) error {
 	}
 	name := text.Trim(c.Args().First())
 	local := home.RemoveToken(path, name)
-	issued, _ := issuedTokens(c.String("home")) // revokeToken reports a damaged list
+	issued, damage := issuedTokens(c.String("home")) // if the list is damaged, the nodes may know the token
 	listed := slices.ContainsFunc(issued, func(t access.Terms) bool { return t.Name == name })
 	if !listed && !errors.Is(local, home.ErrNoToken) && !errors.Is(local, fs.ErrNotExist) {
 		return local
 	}
 	h, err := issuingHome(c.String("home"))
-	if err != nil || !listed && !h.Config.Access.TLS && len(issued) == 0 && !access.Token(name).OfMember() {
+	if err != nil || !listed && !h.Config.Access.TLS && len(issued) == 0 && damage == nil && !access.Token(name).OfMember() {
 		return local // it issues none
 	}
 	return revokeToken(c, h, name)

@@ -243,7 +243,7 @@ func inspectCommand() *cli.Command {
 
 func inspect(c *cli.Context) error {
 	h, err := loadHome(c)
-	if errors.Is(err, home.ErrLeft) {
+	if errors.Is(err, home.ErrLeft) || system.BadRead(err) { // it needs no share
 		h, err = memberHome(c)
 	}
 	if err != nil {

@@ -82,6 +82,9 @@ func TestAChangedByteInTheHome(t *testing.T) {
 	}
 	s.until("the next era", func() bool { return strings.Contains(s.get("/v1/eras"), `"era":2`) })
 	run(t, program, "token", "issue", "--home", s.dir, "client")
+	lists := filepath.Join(s.dir, "token-lists")
+	s.disk.changeBytes(lists, s.disk.pages(lists))
+	run(t, program, "token", "remove", "--home", s.dir, "client")
 	for name, repaired := range map[string]bool{"token-lists": true, "eras": true, "config.toml": false, "cluster.toml": false, "node.key": false, "coin.key": false} {
 		t.Log(name)
 		check(t, s.process.Stop())
@@ -91,6 +94,9 @@ func TestAChangedByteInTheHome(t *testing.T) {
 		s.disk.changeBytes(path, s.disk.pages(path)[:1])
 		if out, _ := exec.Command(program, "doctor", "--home", s.dir).CombinedOutput(); !strings.Contains(string(out), path) {
 			t.Errorf("doctor does not name %s:\n%s", name, out)
+		}
+		if name == "coin.key" { // the store can be read without it
+			run(t, program, "inspect", "--home", s.dir)
 		}
 		if s.start(); repaired {
 			s.until("the repair of "+name, func() bool { now, _ := os.ReadFile(path); return bytes.Equal(now, whole) })
