@@ -141,7 +141,7 @@ func (s *Store) checkFiles(ctx context.Context, rounds map[string]uint) error {
 
 // checkNewest reports whether the segments that a fold appends to are sound. The fold gives them new labels, which show no damage.
 func (s *Store) checkNewest() (sound bool) {
-	if s.old.Load() != nil || isThere(s.dir, oldDir+stagedSuffix) { // the conversion has yet to make them
+	if s.old.Load() != nil || s.options.reads != "" || isThere(s.dir, oldDir+stagedSuffix) { // the conversion has yet to make them
 		return true
 	}
 	sound = true

@@ -60,9 +60,18 @@ var hostPatches = []mutants.Patch{
 	before("internal/node/tick.go", "d.head.SetEraEnd(end, next)", "if end == last.Header.Epoch { _ = knobs.Here().Reach(knobs.LastBlock) }"),
 }
 
+// linkGoRoot gives the go command another path to its own files. It takes no overlay for the module cache, where it keeps the
+// toolchains that it has downloaded.
+func linkGoRoot(t *testing.T) string {
+	link := filepath.Join(t.TempDir(), "go")
+	if err := os.Symlink(strings.TrimSpace(proctest.Output(t, exec.Command("go", "env", "GOROOT"))), link); err != nil {
+		t.Fatal(err)
+	}
+	return link
+}
+
 // osPatches let a [machine.Disk] see each read, write and sync of package os, also those of libraries.
-func osPatches(t *testing.T) []mutants.Patch {
-	goroot := strings.TrimSpace(proctest.Output(t, exec.Command("go", "env", "GOROOT")))
+func osPatches(goroot string) []mutants.Patch {
 	file := must(filepath.Rel(must(filepath.Abs("../..")), filepath.Join(goroot, "src/os/file_posix.go")))
 	transfer := func(call string, op byte, at string) mutants.Patch {
 		return mutants.Patch{File: file, Old: call, New: fmt.Sprintf(
@@ -198,11 +207,16 @@ func overlay(t *testing.T, patches []mutants.Patch) string {
 // building lets a second build find the packages of the first in the cache.
 var building sync.Mutex
 
-func goBuild(t *testing.T, dir string, args ...string) {
+// goBuild uses the toolchain in goroot, unless that is empty.
+func goBuild(t *testing.T, goroot, dir string, args ...string) {
 	t.Helper()
 	building.Lock()
 	defer building.Unlock()
 	cmd := exec.Command("go", args...)
+	if goroot != "" {
+		cmd = exec.Command(filepath.Join(goroot, "bin/go"), args...)
+		cmd.Env = append(os.Environ(), "GOROOT="+goroot, "GOTOOLCHAIN=local")
+	}
 	cmd.Dir = dir
 	if out, err := cmd.CombinedOutput(); err != nil {
 		t.Fatalf("%s: %v\n%s", cmd, err, out)
@@ -212,6 +226,6 @@ func goBuild(t *testing.T, dir string, args ...string) {
 // buildWithKnobs builds the daemon, with the bug that [bugEnv] names if there is one.
 func buildWithKnobs(t *testing.T) (program string) {
 	program = filepath.Join(t.TempDir(), "abad")
-	goBuild(t, ".", "build", overlay(t, trialPatches(t, os.Getenv(bugEnv))), "-ldflags", "-s -w", "-o", program, "../../cmd/abad")
+	goBuild(t, "", ".", "build", overlay(t, trialPatches(t, os.Getenv(bugEnv))), "-ldflags", "-s -w", "-o", program, "../../cmd/abad")
 	return program
 }

@@ -42,11 +42,12 @@ type simulator struct {
 func newSimulator(t *testing.T) simulator {
 	s := simulator{tests: filepath.Join(t.TempDir(), "soak.test"), program: buildWithKnobs(t), limit: longestTrial}
 	build := []string{"test", "-c", "-vet=off", "-tags=simulation", "-ldflags=-checklinkname=0", "-o", s.tests}
+	goroot := linkGoRoot(t)
 	if patches := trialPatches(t, os.Getenv(bugEnv)); os.Getenv(coverEnv) == "" {
-		goBuild(t, ".", append(build, overlay(t, slices.Concat(patches, diskPatches, osPatches(t))))...)
+		goBuild(t, goroot, ".", append(build, overlay(t, slices.Concat(patches, diskPatches, osPatches(goroot))))...)
 	} else {
-		patches, build = append(patches, diskPatches...), append(build, overlay(t, osPatches(t)))
-		goBuild(t, patchedCopy(t, patches), append(build, "-coverpkg=./internal/node/...,./internal/logstore,./internal/topics", "./internal/soak")...)
+		patches, build = append(patches, diskPatches...), append(build, overlay(t, osPatches(goroot)))
+		goBuild(t, goroot, patchedCopy(t, patches), append(build, "-coverpkg=./internal/node/...,./internal/logstore,./internal/topics", "./internal/soak")...)
 	}
 	return s
 }
