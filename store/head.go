@@ -32,7 +32,10 @@ type head struct {
 	_      uint64 // release 0.4.0 has the checksum of badger's files here
 }
 
-// openHead opens the file, and returns its contents. flaw is damage that it could do without.
+// errTornHead is no damage: a crash can leave it.
+var errTornHead = errors.New("the pages of HEAD differ")
+
+// openHead opens the file, and returns its contents. flaw is [errTornHead], or damage that it could do without.
 func (d disk) openHead() (f *os.File, h head, flaw, err error) {
 	in, err := d.open(headFile, os.O_RDONLY)
 	if err != nil {
@@ -43,9 +46,6 @@ func (d disk) openHead() (f *os.File, h head, flaw, err error) {
 	_, bad, err := readPages(in.File, data, 0)
 	if err != nil && !errors.Is(err, io.EOF) {
 		return nil, h, nil, err
-	}
-	if !bytes.Equal(data[:size], data[pageSize:][:size]) { // after a torn write, the earlier one is no copy
-		flaw = damaged(headFile, "its two pages differ")
 	}
 	for page := range slices.Chunk(data, pageSize) {
 		var one head
@@ -61,6 +61,9 @@ func (d disk) openHead() (f *os.File, h head, flaw, err error) {
 	}
 	if h.Version == 0 {
 		return nil, h, nil, cmp.Or(flaw, damaged(headFile, "it has no version"))
+	}
+	if flaw == nil && !bytes.Equal(data[:size], data[pageSize:][:size]) { // the earlier one is no copy
+		flaw = errTornHead
 	}
 	f, err = d.openPages(headFile)
 	return f, h, flaw, err
