@@ -142,6 +142,44 @@ func (f *files) withoutTornEnd(fd storage.FileDesc, content io.ReaderAt, size in
 	return whole, err
 }
 
+func (f *files) Create(fd storage.FileDesc) (storage.Writer, error) {
+	file, err := f.Storage.Create(fd)
+	if err != nil {
+		return nil, err
+	}
+	return &appender{Writer: file, path: f.path(fd)}, nil
+}
+
+// appender ends its file at the last good sync, once one has failed. The disk may have zeros for the rest, which would look
+// like the loss of a write that counts.
+type appender struct {
+	storage.Writer
+	path         string
+	size, synced int64
+	failure      error
+}
+
+func (a *appender) Write(data []byte) (int, error) {
+	if a.failure != nil {
+		return 0, a.failure
+	}
+	n, err := a.Writer.Write(data)
+	a.size += int64(n)
+	return n, err
+}
+
+func (a *appender) Sync() error {
+	if a.failure != nil {
+		return a.failure
+	}
+	if a.failure = a.Writer.Sync(); a.failure != nil {
+		_ = os.Truncate(a.path, a.synced) // otherwise the next start may repair in vain
+		return a.failure
+	}
+	a.synced = a.size
+	return nil
+}
+
 // pages reads a file of LevelDB.
 type pages struct {
 	file  io.ReaderAt

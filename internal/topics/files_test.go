@@ -25,10 +25,13 @@ type faultyDisk struct {
 	limited storage.FileType
 	left    atomic.Int64
 	badPage int64 // its offset
+	dir     string
+	lossy   atomic.Bool // a sync of the limited type fails, and leaves zeros
 }
 
 func (f *faultyDisk) open(t *testing.T, dir string, o opt.Options) *database {
 	d := &database{dir: dir, options: &o, recent: map[string][]byte{}}
+	f.dir = dir
 	var err error
 	d.files, d.disk, err = openLevelDB(func(s storage.Storage, o *opt.Options) (*leveldb.DB, error) {
 		f.Storage, s.(*files).Storage = s.(*files).Storage, f
@@ -52,10 +55,29 @@ func (w limitedWriter) Write(data []byte) (int, error) {
 	return n, syscall.EDQUOT
 }
 
+type lossyWriter struct {
+	storage.Writer
+	path   string
+	fails  *atomic.Bool
+	synced int64
+}
+
+func (w *lossyWriter) Sync() error {
+	info, err := os.Stat(w.path)
+	if err != nil {
+		return err
+	}
+	if w.fails.CompareAndSwap(true, false) {
+		return errors.Join(syscall.EIO, os.Truncate(w.path, w.synced), os.Truncate(w.path, info.Size()))
+	}
+	w.synced = info.Size()
+	return nil
+}
+
 func (f *faultyDisk) Create(fd storage.FileDesc) (storage.Writer, error) {
 	w, err := f.Storage.Create(fd)
 	if fd.Type == f.limited && err == nil {
-		w = limitedWriter{w, &f.left}
+		w = &lossyWriter{Writer: limitedWriter{w, &f.left}, path: filepath.Join(f.dir, fd.String()), fails: &f.lossy}
 	}
 	return w, err
 }
@@ -115,6 +137,38 @@ func TestAWriteWithoutRoomIsNoDamage(t *testing.T) {
 			}
 			d.close()
 		}
+	}
+}
+
+func TestAFailedSyncIsNoDamage(t *testing.T) {
+	for _, kind := range []storage.FileType{storage.TypeManifest, storage.TypeJournal} {
+		dir, disk := t.TempDir(), &faultyDisk{limited: kind}
+		disk.left.Store(1 << 30)
+		d := disk.open(t, dir, *strictOptions())
+		d.put("key", []byte("flushed"))
+		must(t, d.flush())
+		disk.lossy.Store(true)
+		d.put("later", []byte("value"))
+		err := d.flush()
+		if err == nil {
+			err = d.files.CompactRange(util.Range{})
+		}
+		if err == nil {
+			t.Fatalf("%v: no sync has failed", kind)
+		}
+		d.put("last", []byte("value"))
+		counts := d.flush() == nil
+		d.close()
+		if d, err = openDatabaseWith(dir, true, strictOptions()); err != nil {
+			t.Fatalf("%v: %v", kind, err)
+		}
+		if value, err := d.get("key"); string(value) != "flushed" {
+			t.Errorf("%v: %q, %v", kind, value, err)
+		}
+		if _, err := d.get("last"); counts && err != nil {
+			t.Errorf("%v: a write after the failure is lost: %v", kind, err)
+		}
+		d.close()
 	}
 }
 
