@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"abad/aba"
+	"abad/batch"
 	"abad/bft"
 	"abad/internal/codec"
 	"abad/internal/decision"
@@ -143,28 +144,34 @@ func (l *longest) Observe(seconds float64) {
 }
 
 // BenchmarkAge measures a node with many outcomes: the time from its start to its first block, its live heap then, and its longest
-// write to the journal during b.N values and a vote for every tenth. Give it -benchtime 10000x.
+// write to the journal during b.N values with ten votes each. With -benchtime 1000x, outcomes move to the archive meanwhile.
 func BenchmarkAge(b *testing.B) {
 	for _, count := range []int{50_000, 500_000} {
 		b.Run(fmt.Sprint(count), func(b *testing.B) {
 			c, journal := newCluster(b, 1), new(longest)
 			c.confs[0].Log = slog.New(slog.DiscardHandler)
 			c.giveOutcomes(0, count/2, count/2)
-			start := func(k int) time.Duration {
+			submit := func() {
+				pool := c.nodes[0].Mempool
+				if _, err := pool.Submit(b.Context(), batch.Value{ID: pool.NewID(), Payload: []byte("value")}); err != nil {
+					b.Fatal(err)
+				}
+			}
+			start := func() time.Duration {
 				c.kill(0)
 				c.nodes[0] = nil
 				began := time.Now()
 				c.start(0)
-				c.submitAll(k, k+1, 0)
+				submit()
 				return time.Since(began)
 			}
-			first := start(0)
+			first := start()
 			if _, _, err := c.nodes[0].Outcomes.Decisions(b.Context(), 0, 1); err != nil { // so later starts read the list
 				b.Fatal(err)
 			}
 			starts := make([]time.Duration, 9)
 			for k := range starts {
-				starts[k] = start(1 + k)
+				starts[k] = start()
 			}
 			var memory runtime.MemStats
 			runtime.GC()
@@ -173,13 +180,17 @@ func BenchmarkAge(b *testing.B) {
 			c.kill(0)
 			c.confs[0].Observers.Journal = journal
 			c.start(0)
-			for k := 1 + len(starts); b.Loop(); k++ {
-				if _, err := c.nodes[0].Mempool.Submit(b.Context(), value(k)); err != nil {
-					b.Fatal(err)
+			var votes time.Duration
+			for k := 0; b.Loop(); k++ {
+				submit()
+				began := time.Now()
+				for i := range 10 {
+					c.vote(fmt.Sprint(10*k+i), true, 0)
 				}
-				if k%10 == 0 {
-					c.vote(fmt.Sprint(k), true, 0)
+				for i := range 10 {
+					c.outcome(b.Context(), fmt.Sprint(10*k+i), 0)
 				}
+				votes = max(votes, time.Since(began))
 			}
 			c.kill(0)
 			b.ReportMetric(milliseconds(first), "ms/first-start")
@@ -187,6 +198,7 @@ func BenchmarkAge(b *testing.B) {
 			b.ReportMetric(milliseconds(starts[len(starts)/2]), "ms/start")
 			b.ReportMetric(float64(memory.HeapAlloc)/1e6, "MB/heap")
 			b.ReportMetric(1000*journal.seconds, "ms/longest-write")
+			b.ReportMetric(milliseconds(votes), "ms/longest-votes")
 		})
 	}
 }
