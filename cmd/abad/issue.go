@@ -73,6 +73,9 @@ func issueToken(c *cli.Context) error {
 		_, failed := h.RevokeMemberToken(nil, name) // a part of it may have got out
 		return errors.Join(err, failed)
 	}
+	if lists, err := home.ReadTokenLists(h.Dir); err == nil {
+		sendTokenList(c, h, lists[h.Issuer()]) // or damage to the file would leave a token that works, and has no name to revoke
+	}
 	fmt.Fprintf(c.App.ErrWriter, "abad: issued token %s with the role %s; it is shown only once\n", name, role)
 	fmt.Fprintf(c.App.ErrWriter, "abad: give the client this token, for ABAD_TOKEN, and a copy of the public file %s, for %s\n", home.ClusterFile, clusterVariable)
 	return nil
@@ -158,6 +161,12 @@ func fetchTokenLists(c *cli.Context, h *home.Home) (access.TokenLists, error) {
 	return known, nil
 }
 
+func sendTokenList(c *cli.Context, h *home.Home, list access.TokenList) []error {
+	return atAllNodes(c, h, func(ctx context.Context, node *client.Client) error {
+		return node.SendTokenLists(ctx, api.TokenLists{Lists: [][]byte{list.Bytes()}})
+	})
+}
+
 func answered(errs []error) (count int) {
 	for _, err := range errs {
 		if err == nil {
@@ -193,9 +202,7 @@ func revokeToken(c *cli.Context, h *home.Home, name string) error {
 	} else if err != nil {
 		return err
 	}
-	errs := atAllNodes(c, h, func(ctx context.Context, node *client.Client) error {
-		return node.SendTokenLists(ctx, api.TokenLists{Lists: [][]byte{list.Bytes()}})
-	})
+	errs := sendTokenList(c, h, list)
 	if answered(errs) == 0 {
 		return hintf(fmt.Errorf("the token is revoked in this home, but no node has confirmed it: %w", errs[h.Self]), "it works until this member's node runs and tells its peers")
 	}

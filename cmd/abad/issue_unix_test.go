@@ -80,6 +80,12 @@ cp backup alice/token-lists
 spare=$(abad token issue --home alice spare)
 abad token remove --home alice $spare
 for i in 1 2 3; do refuses $billing $i 'revoked by alice'; refuses $spare $i 'revoked by alice'; accepts $hr $i; done
+
+# A new token keeps its name if the home loses its list at once.
+lost=$(abad token issue --home alice lost)
+echo damaged > alice/token-lists
+abad token remove --home alice lost
+for i in 1 2 3; do refuses $lost $i 'revoked by alice'; accepts $hr $i; done
 go alice
 ready alice
 
