@@ -11,7 +11,8 @@ import (
 )
 
 // A fold moves writes from the redo log to the files where they stay: the log to segments, and the rest to [records]. The head
-// is written last. What a crash leaves before that is never read, and the redo log has it all again.
+// is written last. What a crash leaves before that is never read, and the redo log has it all again. Only blocks that were folded
+// before can keep a part of what was added to them, see [Store.sharesPlace].
 
 // foldHalf continues in the other half of the redo log. In the meantime the first half is folded, so votes need not wait for that.
 func (s *Store) foldHalf() error {

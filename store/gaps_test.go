@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"os"
+	"path/filepath"
 	"slices"
 	"sync/atomic"
 	"testing"
@@ -91,5 +93,27 @@ func TestCommitCertifiedIsOneWrite(t *testing.T) {
 	must(t, s.CommitCertified(blocks, []Certificate{{2, []byte{3}}}))
 	if got := writes.Load() - before; got != 1 || s.Height() != 2 || s.Certified() != 2 {
 		t.Errorf("%d writes, for %d blocks of which %d are certified", got, s.Height(), s.Certified())
+	}
+}
+
+// The fold of a fill changes the directories of old blocks before it writes the head. So after a crash a batch can be both pending and
+// in its block, and the node drops such pending batches when it starts.
+func TestAFillThatEndsBeforeTheHead(t *testing.T) {
+	s := open(t, t.TempDir(), Options{unsynced: true})
+	must(t, s.Commit([]Block{{Height: 3, AfterGap: true}}, nil))
+	d, data := payload(1, LargeBatch)
+	must(t, s.Fill([]Block{{Height: 2, Gone: []bft.Hash{d}}}, nil), s.PutBatch(d, 0, data))
+	dir := crash(t, s.dir)
+	must(t, s.Fill([]Block{{Height: 2, Taken: []bft.Hash{d}}}, nil))
+	segment := s.values.fileName(0)
+	must(t, os.Remove(filepath.Join(dir, segment)), copySparse(filepath.Join(s.dir, segment), filepath.Join(dir, segment)))
+
+	s = open(t, dir, Options{unsynced: true})
+	if !s.IsPending(d) {
+		t.Fatal("the fill is complete")
+	}
+	must(t, s.DropBatch(d), s.free())
+	if got, err := s.TakenBatch(2, d); err != nil || !bytes.Equal(got, data) {
+		t.Errorf("the block has %d bytes: %v", len(got), err)
 	}
 }

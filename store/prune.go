@@ -117,6 +117,9 @@ func (s *Store) DropBatch(digest bft.Hash) error {
 	} else if s.old.Load() != nil {
 		w.set(takenOf(digest), neverTaken)
 	}
+	if len(gone) > 0 && s.sharesPlace(b) {
+		b = stored{}
+	}
 	w.applied = func() {
 		s.held.forget(gone)
 		s.dropped.add(b)
@@ -125,6 +128,26 @@ func (s *Store) DropBatch(digest bft.Hash) error {
 		return fmt.Errorf("drop batch %s: %w", digest.Short(), err)
 	}
 	return nil
+}
+
+// sharesPlace reports whether a block has a pending batch too, at the same place in a file. A [Store.Fill] leaves that if it ends
+// between the block's directory and the head.
+func (s *Store) sharesPlace(b stored) (shared bool) {
+	if b.file == 0 {
+		return false
+	}
+	_ = s.calls.do(func() error { // without an answer the batch keeps its space
+		heights, err := s.hashes.find(b.digest[:])
+		shared = err != nil || slices.ContainsFunc(heights, func(h uint64) bool {
+			if h <= s.pruned.Load() {
+				return false
+			}
+			there, err := s.storedAt(h, b.digest)
+			return err == nil && there.place == b.place
+		})
+		return nil
+	})
+	return shared
 }
 
 // dropped has the batches that were dropped on their own, and still have their space.
