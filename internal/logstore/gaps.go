@@ -219,10 +219,10 @@ func hasBatches(s *store.Store, b *ledger.Block) bool {
 }
 
 // fitsBatches reports whether the store has the batches of a block, with as many values as the block says. The hash of a block does
-// not cover these numbers, so a source can hide a skip in them.
+// not cover these numbers, so a source can hide a skip in them. A pending batch does not count, because it may be dropped again.
 func fitsBatches(s *store.Store, b *ledger.Block) bool {
 	for _, t := range b.Batches {
-		if data, err := s.TakenBatch(b.Header.Epoch, t.Digest); err != nil || batch.Count(data) != int(t.Total) {
+		if data, err := s.TakenBatch(b.Header.Epoch, t.Digest); err != nil || batch.Count(data) != int(t.Total) || s.IsPending(t.Digest) {
 			return false
 		}
 	}

@@ -232,3 +232,21 @@ func TestASkippedBlockHasNoSealedValuesByChance(t *testing.T) {
 		t.Errorf("%d values after the block is filled in: %v", len(values), err)
 	}
 }
+
+// A node drops the batches that it has fetched in vain, and must not take back what it has shown.
+func TestPendingBatchesShowNoValuesInAGap(t *testing.T) {
+	s, err := store.Open(t.TempDir(), store.Options{})
+	must(t, err)
+	defer s.Close()
+	must(t, SkipValues(s, 1, 1))
+	commitAt(t, s, false, 1, 2)
+	block, _ := valueAt(t, s, 1, true)
+	r := &Reader{conf: ReaderConfig{Store: s}}
+	if values, err := r.Values(1); !errors.Is(err, ErrPruned) {
+		t.Errorf("%d values: %v", len(values), err)
+	}
+	must(t, s.Fill([]store.Block{block}, nil))
+	if values, err := r.Values(1); err != nil || len(values) != 1 {
+		t.Errorf("%d values after the block has taken its batch: %v", len(values), err)
+	}
+}

@@ -223,6 +223,9 @@ const (
 // errGone says that the values of a block cannot be had any more.
 var errGone = errors.New("f+1 peers lack a batch") // or there is none
 
+// errUnreadable comes with errGone if a peer has not pruned the batch and cannot supply it. That peer may have older blocks.
+var errUnreadable = errors.New("a peer cannot read a batch")
+
 // fetchedBlock is a block that is not in the log yet.
 type fetchedBlock struct {
 	logsync.Block
@@ -460,6 +463,7 @@ func (c *Syncer) pull(ctx context.Context, height uint64, d bft.Hash) ([]byte, e
 		err  error
 	}
 	var failed, without bft.IDSet
+	var unreadable error
 	hedge := pace.Hedge[pullSlot, answer]{
 		Changed: c.positions.Changed.Next,
 		Pick: func(except []pullSlot, pending int) (pullSlot, bool) {
@@ -484,6 +488,8 @@ func (c *Syncer) pull(ctx context.Context, height uint64, d bft.Hash) ([]byte, e
 		}
 		if errors.Is(peers.AsNotFound(a.err), store.ErrNotFound) {
 			without.Add(a.peer)
+		} else if peers.Refused(a.err) {
+			unreadable = errUnreadable
 		}
 		if without.Len() >= c.peers.Quorum.Wait()-1 && c.filling.Load() {
 			c.rareSince.CompareAndSwap(nil, new(time.Now()))
@@ -492,7 +498,7 @@ func (c *Syncer) pull(ctx context.Context, height uint64, d bft.Hash) ([]byte, e
 			continue
 		}
 		if without.Len() >= c.peers.Quorum.Amplify() {
-			return nil, errors.Join(errGone, a.err)
+			return nil, errors.Join(errGone, unreadable, a.err)
 		}
 		return nil, a.err
 	}

@@ -29,6 +29,8 @@ const (
 	rarePatience = time.Minute
 	// topicsPause is the longest pause between two rounds while the topics may need values.
 	topicsPause = 10 * time.Second
+	// maxHoles is how many unreadable blocks a round steps over. A faulty peer can say that of every block.
+	maxHoles = 64
 )
 
 // ExpectValues records that a state transfer has ended, see [Syncer.Filling].
@@ -123,7 +125,7 @@ func (c *Syncer) endRound(left logstore.Ranges) error {
 
 // fillRound fills each gap from its last block down, as far as some peer has the values. It returns what is still missing.
 func (c *Syncer) fillRound(ctx context.Context, retain logstore.Retention) (left logstore.Ranges, err error) {
-	for last, bytes := c.store.Height(), int64(0); ; {
+	for last, bytes, holes := c.store.Height(), int64(0), 0; ; {
 		skipped, err := logstore.Skipped(c.store) // anew each time, since the pruner runs meanwhile
 		top, began := c.store.Height(), time.Now()
 		if retain.Blocks > 0 {
@@ -138,9 +140,19 @@ func (c *Syncer) fillRound(ctx context.Context, retain logstore.Retention) (left
 		if err != nil {
 			return nil, err
 		}
-		whole, size, err := c.fillBlocks(ctx, blocks)
+		whole, stop, err := c.pullMissing(ctx, blocks)
+		size := int64(0)
+		if err == nil {
+			size, err = c.fillBlocks(blocks[:whole])
+		}
 		if err != nil && !c.conf.Hopeless(err) {
 			return nil, err
+		} else if err != nil {
+			whole, stop = 0, nil
+		}
+		if errors.Is(stop, errUnreadable) && holes < maxHoles {
+			last, bytes, holes = blocks[whole].Header.Epoch-1, bytes+size, holes+1
+			continue
 		}
 		if whole == 0 || whole < len(blocks) {
 			last = gap.First - 1
@@ -174,22 +186,22 @@ func (c *Syncer) lastBlocks(ctx context.Context, first, last uint64) (blocks []*
 	return blocks, nil
 }
 
-// fillBlocks gives stored blocks their values. They are in descending order, and it returns how many of them it has got how many bytes for.
-func (c *Syncer) fillBlocks(ctx context.Context, blocks []*ledger.Block) (whole int, size int64, err error) {
-	if whole, err = c.pullMissing(ctx, blocks); err != nil || whole == 0 {
-		return 0, 0, err
+// fillBlocks gives stored blocks their pending batches, and returns the size of these. The blocks are in descending order.
+func (c *Syncer) fillBlocks(blocks []*ledger.Block) (size int64, err error) {
+	if len(blocks) == 0 {
+		return 0, nil
 	}
-	filled := make([]store.Block, whole)
-	for i, b := range blocks[:whole] {
+	filled := make([]store.Block, len(blocks))
+	for i, b := range blocks {
 		filled[i] = store.Block{Height: b.Header.Epoch, Taken: logstore.Digests(b), Names: []byte{}}
 		for _, t := range b.Batches {
 			data, err := logstore.ReadBatch(c.store, t.Digest)
 			if err != nil {
-				return 0, 0, err
+				return 0, err
 			}
 			names, err := logstore.TakenNames(data, t)
 			if err != nil {
-				return 0, 0, err
+				return 0, err
 			}
 			filled[i].Names, size = append(filled[i].Names, logstore.JoinNames(names)...), size+int64(len(data))
 		}
@@ -198,16 +210,17 @@ func (c *Syncer) fillBlocks(ctx context.Context, blocks []*ledger.Block) (whole 
 		}
 	}
 	if err := c.store.Fill(filled, nil); err != nil {
-		return 0, 0, err
+		return 0, err
 	}
-	return whole, size, c.conf.FilledValues(filled[whole-1].Height, filled[0].Height)
+	return size, c.conf.FilledValues(filled[len(filled)-1].Height, filled[0].Height)
 }
 
 // pullMissing gets the batches of blocks in descending order, and returns how many of these have all, up to the first that does not.
-func (c *Syncer) pullMissing(ctx context.Context, blocks []*ledger.Block) (whole int, err error) {
+// stop says why that one does not.
+func (c *Syncer) pullMissing(ctx context.Context, blocks []*ledger.Block) (whole int, stop, err error) {
 	work, ctx := errgroup.WithContext(ctx)
 	work.SetLimit(fetchedAtOnce)
-	gone := make([]atomic.Bool, len(blocks))
+	gone := make([]atomic.Pointer[error], len(blocks))
 	for i, b := range blocks {
 		// Each context is within that of the block before. So a batch that is gone ends the pulls for all older blocks, each of
 		// which would wait for a mute peer.
@@ -221,7 +234,7 @@ func (c *Syncer) pullMissing(ctx context.Context, blocks []*ledger.Block) (whole
 				}
 				data, err := c.pull(wanted, b.Header.Epoch, t.Digest)
 				if errors.Is(err, errGone) || errors.Is(context.Cause(wanted), errGone) {
-					gone[i].Store(true)
+					gone[i].CompareAndSwap(nil, &err)
 					giveUp(errGone)
 					return nil
 				} else if err != nil {
@@ -234,8 +247,10 @@ func (c *Syncer) pullMissing(ctx context.Context, blocks []*ledger.Block) (whole
 		}
 	}
 	err = work.Wait()
-	for whole < len(blocks) && !gone[whole].Load() {
-		whole++
+	for i := range gone {
+		if why := gone[i].Load(); why != nil {
+			return i, *why, err
+		}
 	}
-	return whole, err
+	return len(blocks), nil, err
 }
