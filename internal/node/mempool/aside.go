@@ -1,9 +1,11 @@
 package mempool
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"math"
+	"slices"
 	"time"
 
 	"abad/batch"
@@ -23,10 +25,21 @@ const asidePrefix = "aside/"
 type asideBatch struct {
 	After uint64 `cbor:"0,keyasint,omitempty"` // no block up to this one has it
 	Data  []byte `cbor:"1,keyasint"`
+	Order int    `cbor:"2,keyasint,omitempty"` // the oldest has the lowest, and is proposed first
+
+	digest bft.Hash
 }
 
 // SetAside copies the own pending batches of a halted node, before it skips the blocks after a height.
 func SetAside(s *store.Store, height uint64) error {
+	aside, _, err := readAside(s) // from an earlier transfer or attempt
+	if err != nil {
+		return err
+	}
+	orders, last := map[bft.Hash]int{}, 0
+	for _, b := range aside {
+		orders[b.digest], last = b.Order, b.Order
+	}
 	for b := range s.Pending() {
 		if b.Author != ownBatches {
 			continue
@@ -37,7 +50,12 @@ func SetAside(s *store.Store, height uint64) error {
 		} else if err != nil {
 			return err
 		}
-		if err := s.SetMeta(asidePrefix+b.Digest.String(), codec.Marshal(asideBatch{height, data})); err != nil {
+		order, known := orders[b.Digest]
+		if !known {
+			last++
+			order = last
+		}
+		if err := s.SetMeta(asidePrefix+b.Digest.String(), codec.Marshal(asideBatch{After: height, Data: data, Order: order})); err != nil {
 			return err
 		}
 	}
@@ -53,16 +71,16 @@ func (p *Pool) Resubmit(ctx context.Context, skipped func(ctx context.Context, a
 		return err
 	}
 	unlogged := map[bft.Hash]bool{}
-	for digest, data := range aside {
-		if s.IsPending(digest) { // the transfer has kept it
+	for _, b := range aside {
+		if s.IsPending(b.digest) { // the transfer has kept it
 			continue
 		}
-		left, err := p.resubmit(data, p.ids.hasBirth)
+		left, err := p.resubmit(b.Data, p.ids.hasBirth)
 		if err != nil {
 			return err
 		}
 		if left > 0 {
-			unlogged[digest] = true
+			unlogged[b.digest] = true
 		}
 	}
 	sure := false
@@ -76,37 +94,39 @@ func (p *Pool) Resubmit(ctx context.Context, skipped func(ctx context.Context, a
 			return err
 		}
 	}
-	for digest, data := range aside {
-		logged, err := s.InBlock(digest)
+	for _, b := range aside {
+		logged, err := s.InBlock(b.digest)
 		switch {
-		case err != nil, logged, !unlogged[digest]:
+		case err != nil, logged, !unlogged[b.digest]:
 		case sure: // peers may hold the same batch, and list it
-			err = p.reinstate(ctx, digest, data)
+			err = p.reinstate(ctx, b.digest, b.Data)
 		default: // a peer that remembers it would vouch for no header with it
-			_, err = p.resubmit(data, func(id batch.ValueID) bool { return !p.ids.hasBirth(id) })
+			_, err = p.resubmit(b.Data, func(id batch.ValueID) bool { return !p.ids.hasBirth(id) })
 		}
 		if err != nil {
 			return err
 		}
-		if err := s.DropMeta(asidePrefix + digest.String()); err != nil {
+		if err := s.DropMeta(asidePrefix + b.digest.String()); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// readAside returns the batches that were set aside, and a height up to which no block has any of them.
-func readAside(s *store.Store) (aside map[bft.Hash][]byte, after uint64, err error) {
-	aside, after = map[bft.Hash][]byte{}, math.MaxUint64
+// readAside returns the batches that were set aside, oldest first, and a height up to which no block has any of them.
+func readAside(s *store.Store) (aside []asideBatch, after uint64, err error) {
+	after = math.MaxUint64
 	err = s.Metas(asidePrefix, func(_ string, record []byte) error {
 		var b asideBatch
 		if err := codec.Unmarshal(record, &b); err != nil {
 			return err
 		}
-		aside[batch.Digest(b.Data)], after = b.Data, min(after, b.After)
+		b.digest = batch.Digest(b.Data)
+		aside, after = append(aside, b), min(after, b.After)
 		_, err := batch.Check(b.Data)
 		return err
 	})
+	slices.SortStableFunc(aside, func(a, b asideBatch) int { return cmp.Compare(a.Order, b.Order) })
 	return aside, after, err
 }
 

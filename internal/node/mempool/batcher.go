@@ -400,6 +400,12 @@ func (b *batcher) overdue(now time.Time) (list []bft.Hash) {
 			list, own.reofferAfter = append(list, d), 2*age
 		}
 	}
+	return b.oldestFirst(list)
+}
+
+// oldestFirst sorts batches in flight. Peers list orphans in order of arrival, and the oldest are the first to expire.
+func (b *batcher) oldestFirst(list []bft.Hash) []bft.Hash {
+	slices.SortFunc(list, func(x, y bft.Hash) int { return b.packed[x].since.Compare(b.packed[y].since) })
 	return list
 }
 
@@ -435,7 +441,7 @@ func (b *batcher) onlyFramed() (list []bft.Hash) {
 			list, own.leftOut = append(list, d), true
 		}
 	}
-	return list
+	return b.oldestFirst(list)
 }
 
 // resetGiven returns the batches in flight, oldest first. Nobody knows which of them this peer got,
@@ -447,8 +453,7 @@ func (b *batcher) resetGiven(id bft.ID) (list []bft.Hash) {
 		own.given.Remove(id)
 		list = append(list, d)
 	}
-	slices.SortFunc(list, func(x, y bft.Hash) int { return b.packed[x].since.Compare(b.packed[y].since) })
-	return list
+	return b.oldestFirst(list)
 }
 
 // epochOpens records when the next epoch opens if there is a batch for it; zero: at once. Usually rest

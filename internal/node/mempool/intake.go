@@ -255,16 +255,12 @@ func (in *intake) isPending(d bft.Hash) bool {
 	return pending
 }
 
-// pendingOf returns the batches of an account.
-func (in *intake) pendingOf(a account) (digests []bft.Hash) {
+// isPendingOf reports whether a batch is a pending one of an account.
+func (in *intake) isPendingOf(a account, d bft.Hash) bool {
 	in.mu.Lock()
 	defer in.mu.Unlock()
-	for d, b := range in.pending {
-		if b.account == a {
-			digests = append(digests, d)
-		}
-	}
-	return digests
+	b, pending := in.pending[d]
+	return pending && b.account == a
 }
 
 // awaitStored writes a pending batch now. A small one would wait for the driver's next sync.

@@ -180,3 +180,56 @@ func launchOne(t *testing.T, n *Pool, v batch.Value) (*ownBatch, QueuedBatch) {
 	}
 	return b, hold
 }
+
+// Peers list orphans in order of arrival. A batch that came late could expire while a newer one gets in.
+func TestBatchesGoAgainOldestFirst(t *testing.T) {
+	n := newPool(t)
+	var want []bft.Hash
+	for i := range 12 {
+		own, hold := launchOne(t, n, testnet.Value(i))
+		own.since = time.Unix(int64(i), 0)
+		if want = append(want, hold.Digest); hold.Stored() != nil {
+			t.Fatal("it is not stored")
+		}
+	}
+	if err := n.Restore(func(ledger.In) {}); err != nil {
+		t.Fatal(err)
+	}
+	for name, got := range map[string][]bft.Hash{
+		"left out": n.batcher.onlyFramed(), "overdue": n.batcher.overdue(time.Now()), "restored": n.restoredToList(),
+	} {
+		if !slices.Equal(got, want) {
+			t.Errorf("%s: got %v, want %v", name, got, want)
+		}
+	}
+}
+
+func TestValuesThatWereSetAsideKeepTheirOrder(t *testing.T) {
+	n := newPool(t)
+	s := n.conf.Store
+	var want, got []batch.ValueID
+	for range 2 { // a second transfer begins before the values of the first are proposed again
+		for range 8 {
+			v := batch.Value{ID: batch.NewIDAfter(0, randomSalt()), Payload: []byte("value")}
+			own := n.newRetry()
+			own.add(v, time.Now())
+			if want = append(want, v.ID); n.storeRetry(own) != nil {
+				t.Fatal("it is not stored")
+			}
+		}
+		for b := range s.Pending() { // each attempt drops one, and is interrupted
+			if err := errors.Join(SetAside(s, 0), s.DropBatch(b.Digest)); err != nil {
+				t.Fatal(err)
+			}
+		}
+	}
+	if err := n.Resubmit(t.Context(), nil); err != nil {
+		t.Fatal(err)
+	}
+	for own, _ := n.batcher.take(); own != nil; own, _ = n.batcher.take() {
+		got = append(got, batch.At(own.data, 0).ID)
+	}
+	if !slices.Equal(got, want) {
+		t.Errorf("got %v, want %v", got, want)
+	}
+}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"abad/batch"
+	"abad/bft"
 	"abad/internal/logstore"
 	"abad/internal/outcome"
 	"abad/internal/pace"
@@ -55,9 +56,19 @@ func (p *Pool) offerRestored(ctx context.Context) {
 			height, still = p.head.Height(), 0
 		}
 		if still > 0 && still&(still-1) == 0 { // a power of two
-			for _, digest := range p.intake.pendingOf(account{id: p.peers.Self}) {
+			for _, digest := range p.restoredToList() {
 				p.tracker.offer(digest)
 			}
 		}
 	}
+}
+
+// restoredToList returns those batches, oldest first: see [batcher.oldestFirst].
+func (p *Pool) restoredToList() (list []bft.Hash) {
+	for b := range p.conf.Store.Pending() {
+		if p.intake.isPendingOf(account{id: p.peers.Self}, b.Digest) {
+			list = append(list, b.Digest)
+		}
+	}
+	return list
 }
