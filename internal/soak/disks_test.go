@@ -149,7 +149,7 @@ func (f *trouble) failSyncs() {
 }
 
 // failWrites strikes any number of correct processes, because it must cost them no more than a crash. They may halt, or exit with
-// an error. Afterwards they are restarted, and have no excuse for any damage.
+// the disk's EIO. Afterwards they are restarted, and have no excuse for any damage.
 func (f *trouble) failWrites(what string, draw func() machine.Failure) {
 	for turns := 1 + f.r.IntN(3); turns > 0; turns-- {
 		everybody := append(f.with(plain, fragile), f.follower)

@@ -237,7 +237,11 @@ func (h *history) page(r request, from client.Position, p client.Page, fresh boo
 func (h *history) checkAccepted(a *acceptance, has map[string]bool) {
 	inTouch := slices.ContainsFunc(a.probes, func(v *value) bool { return has[v.label] })
 	if !has[a.label] && a.by.store == a.store && (inTouch || !a.expired) {
-		h.violate("liveness", "%s has accepted %s and was not cut off until its id expired, but the final log lacks it", a.by.name, a.label)
+		var probes []string
+		for _, v := range a.probes {
+			probes = append(probes, fmt.Sprintf("%s at %v", v.label, h.facts[v.place()]))
+		}
+		h.violate("liveness", "%s has accepted %s and was not cut off until its id expired, but the final log lacks it; its probes: %q", a.by.name, a.label, probes)
 	}
 }
 

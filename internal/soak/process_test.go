@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"syscall"
 	"testing"
 	"time"
 
@@ -173,7 +174,7 @@ func (t *trial) ended(p *process, err error) {
 	}
 	t.note("%s has ended: %v", p.name, err)
 	p.wasAway = true
-	if struck && err != nil {
+	if struck && err != nil && strings.Contains(err.Error(), syscall.EIO.Error()) { // a lack of space only halts it
 		t.checkRun(p, nil)
 		return
 	}
