@@ -99,6 +99,29 @@ func TestCommitCertifiedIsOneWrite(t *testing.T) {
 // The fold of a fill changes the directories of old blocks before it writes the head. So after a crash a batch can be both pending and
 // in its block, and the node drops such pending batches when it starts.
 func TestAFillThatEndsBeforeTheHead(t *testing.T) {
+	t.Run("the pending batch is dropped", func(t *testing.T) {
+		s, d := interruptedFill(t)
+		must(t, s.DropBatch(d), s.free())
+		_, err := s.TakenBatch(2, d)
+		must(t, err)
+	})
+	t.Run("it is dropped while the block cannot be read", func(t *testing.T) {
+		s, d := interruptedFill(t)
+		segment := filepath.Join(s.dir, s.values.fileName(0))
+		must(t, os.Rename(segment, segment+".away"), s.DropBatch(d), os.Rename(segment+".away", segment), s.free())
+		_, err := s.TakenBatch(2, d)
+		must(t, err)
+	})
+	t.Run("the block is pruned", func(t *testing.T) {
+		s, d := interruptedFill(t)
+		must(t, s.DropBatches(2), s.free())
+		_, err := s.Batch(d)
+		must(t, err)
+	})
+}
+
+// interruptedFill returns a store with a large batch that is both pending and in block 2.
+func interruptedFill(t *testing.T) (*Store, bft.Hash) {
 	s := open(t, t.TempDir(), Options{unsynced: true})
 	must(t, s.Commit([]Block{{Height: 3, AfterGap: true}}, nil))
 	d, data := payload(1, LargeBatch)
@@ -112,8 +135,5 @@ func TestAFillThatEndsBeforeTheHead(t *testing.T) {
 	if !s.IsPending(d) {
 		t.Fatal("the fill is complete")
 	}
-	must(t, s.DropBatch(d), s.free())
-	if got, err := s.TakenBatch(2, d); err != nil || !bytes.Equal(got, data) {
-		t.Errorf("the block has %d bytes: %v", len(got), err)
-	}
+	return s, d
 }

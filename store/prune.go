@@ -143,7 +143,7 @@ func (s *Store) sharesPlace(b stored) (shared bool) {
 				return false
 			}
 			there, err := s.storedAt(h, b.digest)
-			return err == nil && there.place == b.place
+			return unlessNotFound(err) != nil || there.place == b.place
 		})
 		return nil
 	})
@@ -217,7 +217,7 @@ func (s *Store) freeFiles(after, last uint64) (newest uint64, err error) {
 		list, broken := s.directory(h, s.values.peek)
 		err = cmp.Or(unlessDamaged(broken), s.calls.closing())
 		for _, b := range list {
-			if b.file > 0 {
+			if b.file > 0 && !s.IsPending(b.digest) { // see [Store.sharesPlace]
 				err = errors.Join(err, s.punch(b))
 			}
 		}

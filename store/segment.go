@@ -254,7 +254,6 @@ func (r *series) appendTo(segment uint64, items []item, onlyMissing bool) error 
 		}
 		at = max(at, l.length)
 	}
-	careful := onlyMissing // a slot that is there counts as done
 	var frames []byte
 	for _, i := range items {
 		to, slot, had := int64(noFrame), r.slotOf(i.kind, i.number), int64(0)
@@ -269,11 +268,11 @@ func (r *series) appendTo(segment uint64, items []item, onlyMissing bool) error 
 			to = at + int64(len(frames))
 			frames = f.appendFrame(frames, at, i.kind, i.number, i.data)
 		}
-		if careful = careful || had > noFrame; hasSlot {
+		if hasSlot {
 			slots[slot] = to
 		}
 	}
-	if err = f.writeAt(frames, at); err == nil && careful { // no frame loses its slot before the new one is durable
+	if err = f.writeAt(frames, at); err == nil && len(frames) > 0 { // no slot may point to a frame that a power failure takes back
 		err = f.flush()
 	}
 	if err == nil {
