@@ -6,8 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"math"
-	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"sync"
@@ -568,33 +566,6 @@ func TestNoLeaseOfThePast(t *testing.T) {
 			if held := n.transfer.Oldest(); held != test.held {
 				t.Errorf("a request for block %d holds the blocks from %d on, want %d", test.asked, held, test.held)
 			}
-		}
-	})
-}
-
-// Only node 2 has the old values, and it cannot read one batch.
-func TestOldValuesBeneathAnUnreadableBatch(t *testing.T) {
-	tier.Slow(t)
-	inBubble(t, func(t *testing.T) {
-		c := oldCluster(t, 0, 1)
-		c.startAll()
-		c.kill(3)
-		large := timeless(3)
-		large.Payload = bytes.Repeat([]byte{1}, store.LargeBatch)
-		early, hole := c.submitEach(0, 0, 3).Block, c.submit(0, large).Block
-		c.age(200)
-		if err := os.Truncate(filepath.Join(c.confs[2].Dir, "batches", "00000001"), store.LargeBatch/2); err != nil {
-			t.Fatal(err)
-		}
-		c.lose(3, nil)
-		c.start(3)
-		c.transferred(3)
-		c.hasValues(hole+1, 2)
-		if got := c.nodes[3].Lacking(); !slices.Equal(got, logstore.Ranges{{First: hole, Last: hole}}) {
-			t.Errorf("it lacks %v, and only block %d is unreadable", got, hole)
-		}
-		if _, err := c.nodes[3].Values(early); err != nil {
-			t.Error(err)
 		}
 	})
 }

@@ -102,6 +102,7 @@ type Syncer struct {
 	rareSince atomic.Pointer[time.Time] // see [rarePatience]
 	exhausted atomic.Bool               // the peers have been asked for all values that the topics need
 	supplied  atomic.Bool               // a batch has arrived since the last round ended
+	resumeAt  uint64                    // the block at which a round has run out of [maxHoles], or 0; only FillValues uses it
 
 	mu      sync.Mutex
 	lacking bft.IDSet // peers that lack the next blocks or their values
@@ -221,7 +222,7 @@ const (
 // log in order, and those of a range share their syncs.
 
 // errGone says that the values of a block cannot be had any more.
-var errGone = errors.New("f+1 peers lack a batch") // or there is none
+var errGone = errors.New("f+1 peers cannot supply a batch") // or there is none
 
 // errUnreadable comes with errGone if a peer has not pruned the batch and cannot supply it. That peer may have older blocks.
 var errUnreadable = errors.New("a peer cannot read a batch")
@@ -462,8 +463,7 @@ func (c *Syncer) pull(ctx context.Context, height uint64, d bft.Hash) ([]byte, e
 		data []byte
 		err  error
 	}
-	var failed, without bft.IDSet
-	var unreadable error
+	var failed, refused, without bft.IDSet
 	hedge := pace.Hedge[pullSlot, answer]{
 		Changed: c.positions.Changed.Next,
 		Pick: func(except []pullSlot, pending int) (pullSlot, bool) {
@@ -486,21 +486,25 @@ func (c *Syncer) pull(ctx context.Context, height uint64, d bft.Hash) ([]byte, e
 		if a.err == nil {
 			return a.data, nil
 		}
+		if peers.Refused(a.err) {
+			refused.Add(a.peer)
+		}
 		if errors.Is(peers.AsNotFound(a.err), store.ErrNotFound) {
 			without.Add(a.peer)
-		} else if peers.Refused(a.err) {
-			unreadable = errUnreadable
 		}
-		if without.Len() >= c.peers.Quorum.Wait()-1 && c.filling.Load() {
+		if refused.Len() >= c.peers.Quorum.Wait()-1 && c.filling.Load() {
 			c.rareSince.CompareAndSwap(nil, new(time.Now()))
 		}
 		if failed.Add(a.peer); slices.ContainsFunc(c.positions.Having(height), func(id bft.ID) bool { return !failed.Has(id) }) {
 			continue
 		}
-		if without.Len() >= c.peers.Quorum.Amplify() {
-			return nil, errors.Join(errGone, unreadable, a.err)
+		switch {
+		case without.Len() == 0 || refused.Len() < c.peers.Quorum.Amplify():
+			return nil, a.err
+		case refused.Len() > without.Len():
+			return nil, errors.Join(errGone, errUnreadable, a.err)
 		}
-		return nil, a.err
+		return nil, errors.Join(errGone, a.err)
 	}
 	return nil, context.Cause(ctx)
 }

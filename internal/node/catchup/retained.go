@@ -29,7 +29,8 @@ const (
 	rarePatience = time.Minute
 	// topicsPause is the longest pause between two rounds while the topics may need values.
 	topicsPause = 10 * time.Second
-	// maxHoles is how many unreadable blocks a round steps over. A faulty peer can say that of every block.
+	// maxHoles is how many unreadable blocks a round steps over, before it leaves the rest to the next. A faulty peer can say that of
+	// every block.
 	maxHoles = 64
 )
 
@@ -125,6 +126,8 @@ func (c *Syncer) endRound(left logstore.Ranges) error {
 
 // fillRound fills each gap from its last block down, as far as some peer has the values. It returns what is still missing.
 func (c *Syncer) fillRound(ctx context.Context, retain logstore.Retention) (left logstore.Ranges, err error) {
+	resumeAt := cmp.Or(c.resumeAt, c.store.Height())
+	c.resumeAt = 0
 	for last, bytes, holes := c.store.Height(), int64(0), 0; ; {
 		skipped, err := logstore.Skipped(c.store) // anew each time, since the pruner runs meanwhile
 		top, began := c.store.Height(), time.Now()
@@ -140,26 +143,21 @@ func (c *Syncer) fillRound(ctx context.Context, retain logstore.Retention) (left
 		if err != nil {
 			return nil, err
 		}
-		whole, stop, err := c.pullMissing(ctx, blocks)
-		size := int64(0)
-		if err == nil {
-			size, err = c.fillBlocks(blocks[:whole])
-		}
-		if err != nil && !c.conf.Hopeless(err) {
-			return nil, err
-		} else if err != nil {
-			whole, stop = 0, nil
-		}
-		if errors.Is(stop, errUnreadable) && holes < maxHoles {
-			last, bytes, holes = blocks[whole].Header.Epoch-1, bytes+size, holes+1
-			continue
-		}
-		if whole == 0 || whole < len(blocks) {
+		passed, size, err := c.fillBlocks(ctx, blocks)
+		switch last, bytes = gap.Last-uint64(passed), bytes+size; {
+		case errors.Is(err, errUnreadable) && len(skipped) < logstore.MaxGaps/2: // beyond MaxGaps the store would give up values
+			if holes++; holes > maxHoles {
+				c.resumeAt, last = max(c.resumeAt, last), gap.First-1
+				continue
+			}
+			last, passed = min(last-1, resumeAt), passed+1
+		case errors.Is(err, errGone), c.conf.Hopeless(err), len(blocks) == 0:
 			last = gap.First - 1
 			continue
+		case err != nil:
+			return nil, err
 		}
-		last, bytes = gap.Last-uint64(whole), bytes+size
-		aged := retain.Age > 0 && time.Since(time.UnixMilli(int64(blocks[whole-1].Wall()))) > retain.Age
+		aged := retain.Age > 0 && time.Since(time.UnixMilli(int64(blocks[passed-1].Wall()))) > retain.Age
 		if top-last >= retain.Least && (aged || retain.Bytes > 0 && bytes > retain.Bytes) {
 			return nil, nil
 		}
@@ -186,22 +184,24 @@ func (c *Syncer) lastBlocks(ctx context.Context, first, last uint64) (blocks []*
 	return blocks, nil
 }
 
-// fillBlocks gives stored blocks their pending batches, and returns the size of these. The blocks are in descending order.
-func (c *Syncer) fillBlocks(blocks []*ledger.Block) (size int64, err error) {
-	if len(blocks) == 0 {
-		return 0, nil
+// fillBlocks gives stored blocks their values. They are in descending order, and it returns how many of them it has got how many bytes for.
+// The error is an [errGone] if the next one cannot be had.
+func (c *Syncer) fillBlocks(ctx context.Context, blocks []*ledger.Block) (whole int, size int64, err error) {
+	whole, stop, err := c.pullMissing(ctx, blocks)
+	if err != nil || whole == 0 {
+		return 0, 0, cmp.Or(err, stop)
 	}
-	filled := make([]store.Block, len(blocks))
-	for i, b := range blocks {
+	filled := make([]store.Block, whole)
+	for i, b := range blocks[:whole] {
 		filled[i] = store.Block{Height: b.Header.Epoch, Taken: logstore.Digests(b), Names: []byte{}}
 		for _, t := range b.Batches {
 			data, err := logstore.ReadBatch(c.store, t.Digest)
 			if err != nil {
-				return 0, err
+				return 0, 0, err
 			}
 			names, err := logstore.TakenNames(data, t)
 			if err != nil {
-				return 0, err
+				return 0, 0, err
 			}
 			filled[i].Names, size = append(filled[i].Names, logstore.JoinNames(names)...), size+int64(len(data))
 		}
@@ -210,9 +210,9 @@ func (c *Syncer) fillBlocks(blocks []*ledger.Block) (size int64, err error) {
 		}
 	}
 	if err := c.store.Fill(filled, nil); err != nil {
-		return 0, err
+		return 0, 0, err
 	}
-	return size, c.conf.FilledValues(filled[len(filled)-1].Height, filled[0].Height)
+	return whole, size, cmp.Or(c.conf.FilledValues(filled[whole-1].Height, filled[0].Height), stop)
 }
 
 // pullMissing gets the batches of blocks in descending order, and returns how many of these have all, up to the first that does not.
@@ -234,7 +234,7 @@ func (c *Syncer) pullMissing(ctx context.Context, blocks []*ledger.Block) (whole
 				}
 				data, err := c.pull(wanted, b.Header.Epoch, t.Digest)
 				if errors.Is(err, errGone) || errors.Is(context.Cause(wanted), errGone) {
-					gone[i].CompareAndSwap(nil, &err)
+					gone[i].CompareAndSwap(nil, new(errors.Join(errGone, err)))
 					giveUp(errGone)
 					return nil
 				} else if err != nil {

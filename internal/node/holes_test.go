@@ -1,0 +1,57 @@
+package node
+
+import (
+	"bytes"
+	"os"
+	"path/filepath"
+	"slices"
+	"testing"
+
+	"abad/internal/logstore"
+	"abad/internal/tier"
+	"abad/store"
+)
+
+// withHoles returns a cluster whose node 3 is down and far behind. Only node 2 has the old values, and it cannot read those of some blocks.
+func withHoles(t *testing.T, count int) (c *cluster, holes store.Range) {
+	c = oldCluster(t, 0, 1)
+	c.startAll()
+	c.kill(3)
+	holes.First = c.submitEach(0, 0, 3).Block + 1
+	for i := range count {
+		large := timeless(3 + i)
+		large.Payload = bytes.Repeat([]byte{1}, store.LargeBatch)
+		holes.Last = c.submit(0, large).Block
+	}
+	c.age(200)
+	if err := os.Truncate(filepath.Join(c.confs[2].Dir, "batches", "00000001"), store.LargeBatch/2); err != nil {
+		t.Fatal(err)
+	}
+	return c, holes
+}
+
+func TestOldValuesBeneathUnreadableBatches(t *testing.T) {
+	tier.Slow(t)
+	for name, test := range map[string]struct {
+		holes int
+		gone  bool
+	}{
+		"one":                         {holes: 1},
+		"more than a round passes":    {holes: 70},
+		"one, and a node is gone too": {holes: 1, gone: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inBubble(t, func(t *testing.T) {
+				c, holes := withHoles(t, test.holes)
+				if test.gone {
+					c.kill(0)
+				}
+				c.start(3)
+				c.transferred(3)
+				c.hasValues(holes.Last+1, 2)
+				eventually(t, "the values beneath the holes", func() bool { return slices.Equal(c.nodes[3].Lacking(), logstore.Ranges{holes}) })
+				c.submitEach(3, 5000, 5001)
+			})
+		})
+	}
+}
