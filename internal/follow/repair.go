@@ -37,7 +37,9 @@ func (c copies) offer(ctx context.Context, peer bft.ID, r logsync.Request, use f
 	o, err := logsync.Receive(ctx, r, 0, longestPatience, func(ctx context.Context) (io.ReadCloser, error) {
 		return c.conf.Peers[peer].blocks(ctx, r)
 	})
-	if err != nil {
+	if _, pruned := errors.AsType[logsync.Gone](err); pruned {
+		return errors.Join(store.ErrNotFound, err)
+	} else if err != nil {
 		return err
 	}
 	defer o.Stream.Close()
@@ -68,6 +70,9 @@ func (c copies) Batch(ctx context.Context, peer bft.ID, of store.Corruption) (da
 		}
 		return errors.New("its block has other batches")
 	})
+	if errors.Is(err, logsync.ErrLacks) {
+		err = errors.Join(store.ErrNotFound, err)
+	}
 	return data, err
 }
 
