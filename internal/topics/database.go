@@ -2,6 +2,7 @@ package topics
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -11,6 +12,7 @@ import (
 	"strings"
 	"sync"
 	"syscall"
+	"time"
 
 	"github.com/syndtr/goleveldb/leveldb"
 	lderrors "github.com/syndtr/goleveldb/leveldb/errors"
@@ -153,6 +155,16 @@ func (d *database) keys(prefix, after string, limit int) (keys []string, err err
 	}
 	slices.Sort(keys)
 	return keys[:min(len(keys), limit)], err
+}
+
+// scrub returns the damage of an unreadable page in any file.
+func (d *database) scrub(ctx context.Context, pause time.Duration) error {
+	d.mu.RLock()
+	disk := d.disk
+	if d.mu.RUnlock(); disk == nil {
+		return nil
+	}
+	return disk.scrub(ctx, pause)
 }
 
 // flush makes all writes durable, or none. Only the goroutine that puts may call it.

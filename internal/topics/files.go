@@ -1,18 +1,21 @@
 package topics
 
 import (
+	"context"
 	"encoding/binary"
 	"io"
 	"os"
 	"path/filepath"
 	"slices"
 	"sync/atomic"
+	"time"
 
 	"github.com/syndtr/goleveldb/leveldb"
 	lderrors "github.com/syndtr/goleveldb/leveldb/errors"
 	"github.com/syndtr/goleveldb/leveldb/opt"
 	"github.com/syndtr/goleveldb/leveldb/storage"
 
+	"abad/internal/pace"
 	"abad/internal/system"
 )
 
@@ -87,6 +90,22 @@ func (f *files) SetMeta(fd storage.FileDesc) error {
 func (f *files) List(types storage.FileType) ([]storage.FileDesc, error) {
 	list, err := f.Storage.List(types)
 	return slices.DeleteFunc(list, func(fd storage.FileDesc) bool { return f.readOnly && fd.Type == storage.TypeJournal && f.empty(fd) }), err
+}
+
+// scrub reads all files, one per pause. Otherwise LevelDB's caches would hide an unreadable page until the next start, when the peers
+// may be gone.
+func (f *files) scrub(ctx context.Context, pause time.Duration) error {
+	list, _ := f.Storage.List(storage.TypeAll) // it may be closed by now
+	for _, fd := range list {
+		if pace.Sleep(ctx, pause) != nil {
+			break
+		}
+		if file, err := os.Open(f.path(fd)); err == nil { // or a compaction has deleted it
+			_, err = io.Copy(io.Discard, file)
+			_, _ = f.damage(err), file.Close()
+		}
+	}
+	return f.check(nil)
 }
 
 func (f *files) empty(fd storage.FileDesc) bool {

@@ -421,6 +421,7 @@ func (s *Service) keptEntry(name string) (e *topic.Signed, err error) {
 // scrubValues reads all slots for damage.
 func (s *Service) scrubValues(ctx context.Context) {
 	const step, pause = 100, 10 * time.Millisecond
+	_ = s.withValues(func(values currentValues, _ swept) error { return ofValues(values.db.scrub(ctx, pause)) })
 	for after := ""; pace.Sleep(ctx, pause) == nil; {
 		var names []string
 		err := s.withValues(func(values currentValues, _ swept) (err error) {

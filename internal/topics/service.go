@@ -376,6 +376,9 @@ func (s *Service) keepScrubbing(ctx context.Context, x index) error {
 			return nil
 		case <-s.scrub:
 		}
+		if err := x.scrub(ctx, pause); err != nil {
+			return err
+		}
 		for after := ""; pace.Sleep(ctx, pause) == nil; {
 			keys, err := x.keys("", after, step)
 			if errors.Is(err, errDamaged) {
