@@ -170,7 +170,7 @@ func scanDamaged(path, prefix, from string) iter.Seq2[keyValue, error] {
 		readOnly.ReadOnly = true
 		err := classify(path, read(openLevelDB(leveldb.Open, path, &readOnly)))
 		if _, ofSystem := errors.AsType[syscall.Errno](err); err != nil && !ofSystem {
-			err = classify(path, read(openLevelDB(leveldb.Recover, path, &lenient)))
+			err = classify(path, read(openLevelDB(recoverLevelDB, path, &lenient)))
 		}
 		if err != nil && !errors.Is(err, errDamaged) {
 			yield(keyValue{}, err)

@@ -19,7 +19,7 @@ import (
 	"abad/internal/system"
 )
 
-// openLevelDB calls [leveldb.Open] or [leveldb.Recover] for a directory.
+// openLevelDB calls [leveldb.Open] or [recoverLevelDB] for a directory.
 func openLevelDB(open func(storage.Storage, *opt.Options) (*leveldb.DB, error), dir string, o *opt.Options) (*leveldb.DB, *files, error) {
 	plain, err := storage.OpenFile(dir, o.ReadOnly)
 	if err != nil {

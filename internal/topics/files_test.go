@@ -305,3 +305,35 @@ func TestARepairOfValuesWaitsForRoom(t *testing.T) {
 		}
 	})
 }
+
+// Without a manifest LevelDB has to find the tables anew, and drops their damaged blocks.
+func TestWhatIsLeftOfATableWithoutAManifest(t *testing.T) {
+	const records = 2000
+	for name, versions := range map[string]int{"each key once": 1, "a key many times": 5} {
+		t.Run(name, func(t *testing.T) {
+			dir := t.TempDir()
+			d, err := openDatabase(dir, false)
+			must(t, err)
+			for range versions {
+				for i := range uint64(records) {
+					d.put(numbered(recordKey, i), make([]byte, 130))
+				}
+				must(t, d.flush())
+			}
+			must(t, d.open()) // that turns the journal into a table
+			d.close()
+			tables, _ := filepath.Glob(filepath.Join(dir, "*.ldb"))
+			data, err := os.ReadFile(tables[0])
+			data[len(data)/2] ^= 1
+			must(t, err, os.WriteFile(tables[0], data, 0o600), os.Remove(filepath.Join(dir, "CURRENT")))
+			left := 0
+			for _, err := range scanDamaged(dir, recordKey, "") {
+				must(t, err)
+				left++
+			}
+			if left < records-50 || left == records {
+				t.Errorf("%d of %d records are left", left, records)
+			}
+		})
+	}
+}
