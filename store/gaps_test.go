@@ -118,6 +118,12 @@ func TestAFillThatEndsBeforeTheHead(t *testing.T) {
 		_, err := s.Batch(d)
 		must(t, err)
 	})
+	t.Run("it is pruned after another block has taken the batch", func(t *testing.T) {
+		s, d := interruptedFill(t)
+		must(t, s.Commit([]Block{{Height: 4, Taken: []bft.Hash{d}}}, nil), s.DropBatches(2), s.free())
+		_, err := s.TakenBatch(4, d)
+		must(t, err)
+	})
 }
 
 // interruptedFill returns a store with a large batch that is both pending and in block 2.

@@ -130,8 +130,8 @@ func (s *Store) DropBatch(digest bft.Hash) error {
 	return nil
 }
 
-// sharesPlace reports whether a block has a pending batch too, at the same place in a file. A [Store.Fill] leaves that if it ends
-// between the block's directory and the head.
+// sharesPlace reports whether an unpruned block has a batch at the same place in a file. A [Store.Fill] that ends between the block's
+// directory and the head leaves its batches pending too, and another block can take them.
 func (s *Store) sharesPlace(b stored) (shared bool) {
 	if b.file == 0 {
 		return false
@@ -217,7 +217,7 @@ func (s *Store) freeFiles(after, last uint64) (newest uint64, err error) {
 		list, broken := s.directory(h, s.values.peek)
 		err = cmp.Or(unlessDamaged(broken), s.calls.closing())
 		for _, b := range list {
-			if b.file > 0 && !s.IsPending(b.digest) { // see [Store.sharesPlace]
+			if b.file > 0 && !s.IsPending(b.digest) && !s.sharesPlace(b) {
 				err = errors.Join(err, s.punch(b))
 			}
 		}

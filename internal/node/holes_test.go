@@ -2,13 +2,17 @@ package node
 
 import (
 	"bytes"
+	"context"
+	"errors"
 	"os"
 	"path/filepath"
 	"slices"
+	"sync/atomic"
 	"testing"
 
 	"abad/internal/logstore"
 	"abad/internal/tier"
+	"abad/internal/wire"
 	"abad/store"
 )
 
@@ -54,4 +58,43 @@ func TestOldValuesBeneathUnreadableBatches(t *testing.T) {
 			})
 		})
 	}
+}
+
+// The node steps over a block that it would keep, and reaches the end of its retention beneath. Then the peer can read the batch again.
+func TestAHoleWithinTheRetentionIsAskedForAgain(t *testing.T) {
+	tier.Slow(t)
+	inBubble(t, func(t *testing.T) {
+		c := oldCluster(t, 0, 1)
+		c.confs[3].Retain.Bytes = 4 * store.LargeBatch
+		var unreadable atomic.Bool
+		c.confs[2].hooks.answer = func(_ context.Context, kind byte, honest func() ([]byte, error)) ([]byte, error) {
+			data, err := honest()
+			if kind == wire.AskBatch && len(data) >= store.LargeBatch && unreadable.Load() {
+				return nil, errors.New("input/output error")
+			}
+			return data, err
+		}
+		c.startAll()
+		c.kill(3)
+		submit := func(i, size int) uint64 {
+			v := timeless(i)
+			v.Payload = bytes.Repeat([]byte{1}, size)
+			return c.submit(0, v).Block
+		}
+		for i := range 12 {
+			submit(i, store.LargeBatch/2)
+		}
+		hole := submit(12, store.LargeBatch)
+		c.age(200)
+		unreadable.Store(true)
+		c.kill(2)
+		c.start(3)
+		c.transferred(3)
+		eventually(t, "the topics", func() bool { behind, _ := c.nodes[3].topics.Behind(); return !behind }) // or the rounds go on for them
+		c.start(2)
+		eventually(t, "the values above the hole", func() bool { return c.nodes[3].Lacking().Last() == hole })
+		eventually(t, "values beneath the hole", func() bool { return !c.nodes[3].Lacks(hole - 1) })
+		unreadable.Store(false)
+		eventually(t, "the block of the hole", func() bool { return !c.nodes[3].Lacks(hole) })
+	})
 }

@@ -291,7 +291,7 @@ func (c *Syncer) notePruned(from bft.ID) {
 	c.lacking.Add(from)
 }
 
-// Gone reports whether f+1 peers have failed to supply the next blocks, because they are pruned.
+// Gone reports whether f+1 peers have failed to supply the next blocks, because they are pruned or unreadable.
 func (c *Syncer) Gone() bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()

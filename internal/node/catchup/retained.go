@@ -159,7 +159,8 @@ func (c *Syncer) fillRound(ctx context.Context, retain logstore.Retention) (left
 		}
 		aged := retain.Age > 0 && time.Since(time.UnixMilli(int64(blocks[passed-1].Wall()))) > retain.Age
 		if top-last >= retain.Least && (aged || retain.Bytes > 0 && bytes > retain.Bytes) {
-			return nil, nil
+			skipped, err := logstore.Skipped(c.store)
+			return skipped.Without(0, last), err
 		}
 		if c.FarBehind() { // the newest blocks need the same links
 			_ = pace.Sleep(ctx, time.Since(began))
