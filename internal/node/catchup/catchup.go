@@ -101,7 +101,7 @@ type Syncer struct {
 	filling   atomic.Bool               // the store has [fillingMeta]
 	rareSince atomic.Pointer[time.Time] // see [rarePatience]
 	exhausted atomic.Bool               // the peers have been asked for all values that the topics need
-	supplied  atomic.Bool               // a batch has arrived since the last round ended
+	promising atomic.Bool               // since the last round ended a batch has arrived, or at most f peers have lacked one
 	resumeAt  uint64                    // the block at which a round has run out of [maxHoles], or 0; only FillValues uses it
 
 	mu      sync.Mutex
@@ -497,6 +497,9 @@ func (c *Syncer) pull(ctx context.Context, height uint64, d bft.Hash) ([]byte, e
 		}
 		if failed.Add(a.peer); slices.ContainsFunc(c.positions.Having(height), func(id bft.ID) bool { return !failed.Has(id) }) {
 			continue
+		}
+		if without.Len() < c.peers.Quorum.Amplify() { // a refusal may pass, so the topics keep waiting
+			c.promising.Store(true)
 		}
 		switch {
 		case without.Len() == 0 || refused.Len() < c.peers.Quorum.Amplify():

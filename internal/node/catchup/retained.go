@@ -5,6 +5,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -29,6 +31,8 @@ const (
 	rarePatience = time.Minute
 	// topicsPause is the longest pause between two rounds while the topics may need values.
 	topicsPause = 10 * time.Second
+	// storePause is how long fetched blocks wait for the older ones of their range. Readers see only stored ones.
+	storePause = time.Second
 	// maxHoles is how many unreadable blocks a round steps over, before it leaves the rest to the next. A faulty peer can say that of
 	// every block.
 	maxHoles = 64
@@ -103,7 +107,7 @@ func (c *Syncer) FillValues(ctx context.Context, retain logstore.Retention) erro
 		case err != nil:
 			return err
 		default:
-			c.exhausted.Store(!c.supplied.Swap(false) && forTopics)
+			c.exhausted.Store(!c.promising.Swap(false) && forTopics)
 			if err := c.endRound(left); err != nil || len(left) == 0 && !behind {
 				return err
 			}
@@ -188,21 +192,58 @@ func (c *Syncer) lastBlocks(ctx context.Context, first, last uint64) (blocks []*
 // fillBlocks gives stored blocks their values. They are in descending order, and it returns how many of them it has got how many bytes for.
 // The error is an [errGone] if the next one cannot be had.
 func (c *Syncer) fillBlocks(ctx context.Context, blocks []*ledger.Block) (whole int, size int64, err error) {
-	whole, stop, err := c.pullMissing(ctx, blocks)
-	if err != nil || whole == 0 {
-		return 0, 0, cmp.Or(err, stop)
+	ctx, cancel := context.WithCancel(ctx)
+	var pulling sync.WaitGroup
+	defer pulling.Wait()
+	defer cancel()
+	pulled := make(chan error, 1)
+	pulling.Go(func() { pulled <- c.pullMissing(ctx, blocks) })
+	var stop error
+	for ended := false; !ended; {
+		select {
+		case stop = <-pulled:
+			ended = true
+		case <-time.After(storePause):
+		}
+		next := whole
+		for next < len(blocks) && c.hasBatches(blocks[next]) {
+			next++
+		}
+		added, err := c.storeValues(blocks[whole:next])
+		if err != nil {
+			return whole, size, err
+		}
+		whole, size = next, size+added
 	}
-	filled := make([]store.Block, whole)
-	for i, b := range blocks[:whole] {
+	if whole == len(blocks) {
+		return whole, size, nil
+	}
+	return whole, size, cmp.Or(stop, store.ErrNotFound) // without a reason it was pruned meanwhile
+}
+
+func (c *Syncer) hasBatches(b *ledger.Block) bool {
+	return !slices.ContainsFunc(b.Batches, func(t ledger.Taken) bool {
+		has, _ := c.store.HasBatch(t.Digest) // pullMissing meets the same error
+		return !has
+	})
+}
+
+// storeValues gives blocks in descending order the batches that were fetched for them, and returns the size of these.
+func (c *Syncer) storeValues(blocks []*ledger.Block) (size int64, err error) {
+	if len(blocks) == 0 {
+		return 0, nil
+	}
+	filled := make([]store.Block, len(blocks))
+	for i, b := range blocks {
 		filled[i] = store.Block{Height: b.Header.Epoch, Taken: logstore.Digests(b), Names: []byte{}}
 		for _, t := range b.Batches {
 			data, err := logstore.ReadBatch(c.store, t.Digest)
 			if err != nil {
-				return 0, 0, err
+				return 0, err
 			}
 			names, err := logstore.TakenNames(data, t)
 			if err != nil {
-				return 0, 0, err
+				return 0, err
 			}
 			filled[i].Names, size = append(filled[i].Names, logstore.JoinNames(names)...), size+int64(len(data))
 		}
@@ -211,14 +252,13 @@ func (c *Syncer) fillBlocks(ctx context.Context, blocks []*ledger.Block) (whole 
 		}
 	}
 	if err := c.store.Fill(filled, nil); err != nil {
-		return 0, 0, err
+		return 0, err
 	}
-	return whole, size, cmp.Or(c.conf.FilledValues(filled[whole-1].Height, filled[0].Height), stop)
+	return size, c.conf.FilledValues(filled[len(filled)-1].Height, filled[0].Height)
 }
 
-// pullMissing gets the batches of blocks in descending order, and returns how many of these have all, up to the first that does not.
-// stop says why that one does not.
-func (c *Syncer) pullMissing(ctx context.Context, blocks []*ledger.Block) (whole int, stop, err error) {
+// pullMissing gets the batches of blocks in descending order, up to the first block for which one is gone. It returns why that is.
+func (c *Syncer) pullMissing(ctx context.Context, blocks []*ledger.Block) error {
 	work, ctx := errgroup.WithContext(ctx)
 	work.SetLimit(fetchedAtOnce)
 	gone := make([]atomic.Pointer[error], len(blocks))
@@ -242,16 +282,18 @@ func (c *Syncer) pullMissing(ctx context.Context, blocks []*ledger.Block) (whole
 					return errors.Join(ErrUnconfirmed, err)
 				}
 				c.exhausted.Store(false)
-				c.supplied.Store(true)
+				c.promising.Store(true)
 				return c.store.PutBatch(t.Digest, fillAuthor, data)
 			})
 		}
 	}
-	err = work.Wait()
+	if err := work.Wait(); err != nil {
+		return err
+	}
 	for i := range gone {
 		if why := gone[i].Load(); why != nil {
-			return i, *why, err
+			return *why
 		}
 	}
-	return len(blocks), nil, err
+	return nil
 }
