@@ -38,6 +38,11 @@ func reopening(ctx context.Context, dir string, o Options, settings func() (home
 			conf, unread = now, err
 		}
 		again, p := errors.Is(why, node.ErrReopen), shortage(why)
+		if !again && p != nil && ctx.Err() != nil && unread == nil { // the stop has come before the wait for room, and is as clean
+			log, _ := o.logger(conf)
+			log.Error(p.what, "err", why)
+			return nil
+		}
 		if !again && p == nil || ctx.Err() != nil || unread != nil {
 			return unlessStopped(ctx, why)
 		}
