@@ -1,6 +1,7 @@
 package topics
 
 import (
+	"cmp"
 	"context"
 	"encoding/binary"
 	"io"
@@ -70,12 +71,20 @@ func (f *files) damage(err error) error {
 
 func (f *files) GetMeta() (storage.FileDesc, error) {
 	fd, err := f.Storage.GetMeta()
-	if _, torn := err.(*storage.ErrCorrupted); torn {
-		if all, failed := f.Storage.List(storage.TypeAll); failed == nil && len(all) == 0 { // there was no room to create it
-			return fd, os.ErrNotExist
-		}
+	if _, torn := err.(*storage.ErrCorrupted); !torn && !os.IsNotExist(err) {
+		return fd, f.damage(err)
 	}
-	return fd, f.damage(err)
+	// A kill or a full disk can end the creation of a database before CURRENT is whole. LevelDB would take that for damage.
+	first := storage.FileDesc{Type: storage.TypeManifest}
+	switch all, failed := f.Storage.List(storage.TypeAll); {
+	case failed != nil:
+		return fd, failed
+	case len(all) == 0:
+		return fd, os.ErrNotExist
+	case len(all) == 1 && all[0] == first && !f.readOnly:
+		return fd, cmp.Or(f.Remove(first), os.ErrNotExist)
+	}
+	return fd, err
 }
 
 func (f *files) SetMeta(fd storage.FileDesc) error {

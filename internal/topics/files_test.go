@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"syscall"
@@ -335,5 +336,51 @@ func TestWhatIsLeftOfATableWithoutAManifest(t *testing.T) {
 				t.Errorf("%d of %d records are left", left, records)
 			}
 		})
+	}
+}
+
+// LevelDB creates a database in steps, and a kill or a full disk can end that after any of them.
+func TestAnUnfinishedCreationIsNoDamage(t *testing.T) {
+	source := t.TempDir()
+	d, err := openDatabase(source, true)
+	must(t, err)
+	d.close()
+	data, err := os.ReadFile(filepath.Join(source, "MANIFEST-000000"))
+	must(t, err)
+	first := string(data[:chunkHeader+int(data[4])]) // its first record
+	for name, left := range map[string]map[string]string{
+		"no file":            {},
+		"an empty manifest":  {"MANIFEST-000000": ""},
+		"a torn manifest":    {"MANIFEST-000000": first[:9]},
+		"a manifest":         {"MANIFEST-000000": first},
+		"an empty CURRENT.0": {"MANIFEST-000000": first, "CURRENT.0": ""},
+		"only CURRENT.0":     {"CURRENT.0": ""},
+		"a whole CURRENT.0":  {"MANIFEST-000000": first, "CURRENT.0": "MANIFEST-000000\n"},
+		"no journal":         {"MANIFEST-000000": first, "CURRENT": "MANIFEST-000000\n"},
+		"an unnamed journal": {"MANIFEST-000000": first, "CURRENT": "MANIFEST-000000\n", "000001.log": ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			dir := t.TempDir()
+			for file, content := range left {
+				must(t, os.WriteFile(filepath.Join(dir, file), []byte(content), 0o600))
+			}
+			d, err := openDatabaseWith(dir, true, strictOptions())
+			must(t, err)
+			defer d.close()
+			d.put("key", []byte("flushed"))
+			must(t, d.flush(), d.open())
+			if value, err := d.get("key"); string(value) != "flushed" {
+				t.Errorf("%q, %v", value, err)
+			}
+		})
+	}
+}
+
+func TestALaterManifestAloneIsDamage(t *testing.T) {
+	dir, manifest := withTable(t, 1, "MANIFEST-*")
+	paths, _ := filepath.Glob(filepath.Join(dir, "*"))
+	must(t, removeAll(slices.DeleteFunc(paths, func(path string) bool { return path == manifest })))
+	if _, err := openDatabase(dir, true); !errors.Is(err, errDamaged) {
+		t.Error(err)
 	}
 }
