@@ -105,11 +105,15 @@ func (f *files) List(types storage.FileType) ([]storage.FileDesc, error) {
 // may be gone.
 func (f *files) scrub(ctx context.Context, pause time.Duration) error {
 	list, _ := f.Storage.List(storage.TypeAll) // it may be closed by now
+	paths := []string{filepath.Join(f.dir, "CURRENT")}
 	for _, fd := range list {
+		paths = append(paths, f.path(fd))
+	}
+	for _, path := range paths {
 		if pace.Sleep(ctx, pause) != nil {
 			break
 		}
-		if file, err := os.Open(f.path(fd)); err == nil { // or a compaction has deleted it
+		if file, err := os.Open(path); err == nil { // or a compaction has deleted it
 			_, err = io.Copy(io.Discard, file)
 			_, _ = f.damage(err), file.Close()
 		}

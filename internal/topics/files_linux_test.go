@@ -56,21 +56,23 @@ func TestTopicsAtAQuota(t *testing.T) {
 	})
 }
 
-// The file stands for one that LevelDB has in its cache, or reads only at a start.
+// The first file stands for one that LevelDB has in its cache. It reads the second only at a start.
 func TestAScrubFindsAnUnreadableFileThatNobodyReads(t *testing.T) {
 	for _, dir := range []string{indexDir, valuesDir} {
-		testnet.Bubble(t, func(t *testing.T) {
-			r := newRig(t)
-			register(3, r)
-			r.pruneAll()
-			unread := filepath.Join(r.path(dir), "000999.tmp")
-			must(t, os.Symlink("/proc/self/mem", unread))
-			r.Scrubbed(1)
-			rest()
-			if _, err := os.Lstat(unread); err == nil {
-				t.Errorf("%s was not built again", dir)
-			}
-			r.hasRegistered(3)
-		})
+		for _, name := range []string{"000999.tmp", "CURRENT"} {
+			testnet.Bubble(t, func(t *testing.T) {
+				r := newRig(t)
+				register(3, r)
+				r.pruneAll()
+				unread := filepath.Join(r.path(dir), name)
+				must(t, os.RemoveAll(unread), os.Symlink("/proc/self/mem", unread))
+				r.Scrubbed(1)
+				rest()
+				if _, err := os.Readlink(unread); err == nil {
+					t.Errorf("%s still has its unreadable %s", dir, name)
+				}
+				r.hasRegistered(3)
+			})
+		}
 	}
 }
