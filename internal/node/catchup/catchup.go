@@ -91,18 +91,18 @@ type Syncer struct {
 	head  *head.Head
 	log   *slog.Logger
 
-	positions *peers.Positions
-	seen      uint64        // by the driver, see [peers.Positions.ChangedSince]
-	missed    chan struct{} // capacity 1: see missesVotes
-	Copier    *logsync.Copier
-	windows   *pullWindows
-	progress  logsync.Progress
-	skips     logstore.SkipCheck
-	filling   atomic.Bool               // the store has [fillingMeta]
-	rareSince atomic.Pointer[time.Time] // see [rarePatience]
-	exhausted atomic.Bool               // the peers have been asked for all values that the topics need
-	promising atomic.Bool               // since the last round ended a batch has arrived, or at most f peers have lacked one
-	resumeAt  uint64                    // the block at which a round has run out of [maxHoles], or 0; only FillValues uses it
+	positions  *peers.Positions
+	seen       uint64        // by the driver, see [peers.Positions.ChangedSince]
+	missed     chan struct{} // capacity 1: see missesVotes
+	Copier     *logsync.Copier
+	windows    *pullWindows
+	progress   logsync.Progress
+	skips      logstore.SkipCheck
+	filling    atomic.Bool               // the store has [fillingMeta]
+	rareSince  atomic.Pointer[time.Time] // see [rarePatience]
+	exhausted  atomic.Bool               // the peers have been asked for all values that the topics need
+	mayGetMore atomic.Bool               // since the last round ended a batch has arrived, or at most f peers have lacked one
+	resumeAt   uint64                    // the block at which a round has run out of [maxHoles], or 0; only FillValues uses it
 
 	mu      sync.Mutex
 	lacking bft.IDSet // peers that lack the next blocks or their values
@@ -499,7 +499,7 @@ func (c *Syncer) pull(ctx context.Context, height uint64, d bft.Hash) ([]byte, e
 			continue
 		}
 		if without.Len() < c.peers.Quorum.Amplify() { // a refusal may pass, so the topics keep waiting
-			c.promising.Store(true)
+			c.mayGetMore.Store(true)
 		}
 		switch {
 		case without.Len() == 0 || refused.Len() < c.peers.Quorum.Amplify():

@@ -107,7 +107,7 @@ func (c *Syncer) FillValues(ctx context.Context, retain logstore.Retention) erro
 		case err != nil:
 			return err
 		default:
-			c.exhausted.Store(!c.promising.Swap(false) && forTopics)
+			c.exhausted.Store(!c.mayGetMore.Swap(false) && forTopics)
 			if err := c.endRound(left); err != nil || len(left) == 0 && !behind {
 				return err
 			}
@@ -282,7 +282,7 @@ func (c *Syncer) pullMissing(ctx context.Context, blocks []*ledger.Block) error 
 					return errors.Join(ErrUnconfirmed, err)
 				}
 				c.exhausted.Store(false)
-				c.promising.Store(true)
+				c.mayGetMore.Store(true)
 				return c.store.PutBatch(t.Digest, fillAuthor, data)
 			})
 		}
