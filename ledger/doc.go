@@ -44,7 +44,8 @@
 // # What a header lists
 //
 // A header lists this node's own batches that are in no block, unless an earlier header
-// of this node still may bring them in. It also lists orphans: batches of other nodes
+// of this node still may bring them in. One that has waited until its ids may soon expire is in every
+// header. A header also lists orphans: batches of other nodes
 // that [OrphanAge] blocks have left out. So a batch survives a slow author. If the author is
 // linked, only a few epochs list its orphans ([AbsentAge], [PresentAge]). Orphans with sealed values
 // come a few at a time ([MaxSealedOrphans]). A batch that the driver has shelved is no orphan, and

@@ -155,3 +155,29 @@ func TestStaleBatchNeedsItsAuthor(t *testing.T) {
 		t.Error("the batch is in no block")
 	}
 }
+
+// Otherwise a later header could get in without it, and the one that makes up for the lost header would be too late.
+func TestABatchThatMaySoonExpireIsInEveryHeader(t *testing.T) {
+	const life = 4 * DefaultEpochs
+	w := newLimited(t, 4, 1, Limits{Blocks: 2 * life, Values: sharesOf(4).Values})
+	l := lone{w.ledger(0), w}
+	l.leaders = 4
+	old := l.of(0, 30)
+	for l.height < life-2*DefaultEpochs-1 {
+		l.block(0)
+	}
+	if first, second := l.opens(), l.opens(); !slices.Equal(first, []bft.Hash{old}) || len(second) > 0 {
+		t.Fatalf("while there is time, two headers list %v and %v", first, second)
+	}
+	l.opens()
+	l.known(l.height + 1).slots[0].decided = true // voted out
+	l.opens()
+	l.block(0)
+	later := l.of(0, 10) // it fits into the share only if the old one counts once
+	if got := l.opens(); !slices.Equal(got, []bft.Hash{old, later}) {
+		t.Errorf("the header lists %v, want %v", got, []bft.Hash{old, later})
+	}
+	if got := l.opens(); !slices.Equal(got, []bft.Hash{old}) {
+		t.Errorf("the next header lists %v, want %v", got, []bft.Hash{old})
+	}
+}

@@ -68,7 +68,7 @@ func (m *Machine) propose(epoch uint64) Header {
 	if m.isAhead(epoch) {
 		return h
 	}
-	room, allowed := MaxSealedOrphans, m.allowance()
+	room, allowed, due := MaxSealedOrphans, m.allowance(), m.dueInHeader()
 	for _, b := range m.pool.waiting {
 		if b.sealed > 0 && b.author != m.cfg.Self && m.listed(m.cfg.Self, b.digest) {
 			room -= b.sealed
@@ -76,7 +76,7 @@ func (m *Machine) propose(epoch uint64) Header {
 		if b.account().own() && !b.stale && !m.listed(m.cfg.Self, b.digest) {
 			allowed.admit(b) // before any orphan, and oldest first
 		}
-		if b.urgent && !b.stale && len(h.Batches) < MaxListed && !m.listed(m.cfg.Self, b.digest) && allowed.admit(b) {
+		if b.urgent && !b.stale && len(h.Batches) < MaxListed && due(b) && allowed.admit(b) {
 			h.Batches = append(h.Batches, b.digest)
 		}
 	}
@@ -86,7 +86,7 @@ func (m *Machine) propose(epoch uint64) Header {
 		}
 		orphan := b.author != m.cfg.Self
 		ours := !orphan || m.orphaned(b) && m.adopts(b.author, epoch) && b.sealed <= max(room, 0)
-		if ours && !b.stale && !b.urgent && !m.listed(m.cfg.Self, b.digest) && allowed.admit(b) {
+		if ours && !b.stale && !b.urgent && due(b) && allowed.admit(b) {
 			if h.Batches = append(h.Batches, b.digest); orphan {
 				room -= b.sealed
 			}
@@ -99,6 +99,15 @@ func (m *Machine) propose(epoch uint64) Header {
 		}
 	}
 	return h
+}
+
+// dueInHeader returns the test whether the next header lists a batch. One open header with the batch is usually enough. But if that
+// is voted out, the next try is up to 2K blocks from now, and an accepted id is only sure of the newer half of the memory.
+func (m *Machine) dueInHeader() func(*held) bool {
+	life, retry := m.Newer().Blocks, m.height+2*uint64(m.cfg.Epochs)
+	return func(b *held) bool {
+		return !m.listed(m.cfg.Self, b.digest) || b.account().own() && b.since+life <= retry
+	}
 }
 
 // forTurn returns the oldest batch that this node's allowance keeps out of a header, or nil. Own batches come first. sealed is

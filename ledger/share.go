@@ -265,6 +265,7 @@ func (m *Machine) allowance() *allowance {
 		a.count(c.account, c.values)
 	}
 	for b := range m.underWay(m.cfg.Self, nil) {
+		a.admitted[b] = true
 		a.count(b.account(), len(b.values))
 	}
 	return a
