@@ -26,6 +26,7 @@ var lateBugs = []Bug{
 	{
 		Name: "zero-early", Says: "a node votes 0 as soon as it gives up", Seeds: 5000,
 		Patches: patch("acs/acs.go", "m.gaveUp && m.count((*slot).in) >= m.cfg.Quorum.Wait()", "m.gaveUp"),
+		Plan:    `^4 nodes, 1 faulty.*two-faced`,
 	},
 	{
 		Name: "joins-a-boaster", Says: "a node votes ahead on the word of one peer",
