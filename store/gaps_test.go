@@ -9,6 +9,7 @@ import (
 	"slices"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"abad/batch"
 	"abad/bft"
@@ -142,4 +143,21 @@ func interruptedFill(t *testing.T) (*Store, bft.Hash) {
 		t.Fatal("the fill is complete")
 	}
 	return s, d
+}
+
+// The store begins to close during a round of the upkeep, and then refuses the nested call in [Store.sharesPlace].
+func TestAStopDuringPruningKeepsASharedBatch(t *testing.T) {
+	s, d := interruptedFill(t)
+	must(t, s.Commit([]Block{{Height: 4, Taken: []bft.Hash{d}}}, nil), s.DropBatches(2))
+	closed := make(chan error)
+	_ = s.calls.do(func() error { // as in maintain
+		go func() { closed <- s.Close() }()
+		for s.calls.closing() == nil {
+			time.Sleep(time.Millisecond)
+		}
+		return s.free()
+	})
+	must(t, <-closed)
+	_, err := open(t, s.dir, Options{unsynced: true}).TakenBatch(4, d)
+	must(t, err)
 }

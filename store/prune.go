@@ -136,7 +136,7 @@ func (s *Store) sharesPlace(b stored) (shared bool) {
 	if b.file == 0 {
 		return false
 	}
-	_ = s.calls.do(func() error { // without an answer the batch keeps its space
+	refused := s.calls.do(func() error { // without an answer the batch keeps its space
 		heights, err := s.hashes.find(b.digest[:])
 		shared = err != nil || slices.ContainsFunc(heights, func(h uint64) bool {
 			if h <= s.pruned.Load() {
@@ -147,7 +147,7 @@ func (s *Store) sharesPlace(b stored) (shared bool) {
 		})
 		return nil
 	})
-	return shared
+	return shared || refused != nil
 }
 
 // dropped has the batches that were dropped on their own, and still have their space.
@@ -215,12 +215,13 @@ func (s *Store) freeFiles(after, last uint64) (newest uint64, err error) {
 	}
 	for h := s.skipped().after(after); h <= min(last, s.folded().Height) && err == nil; h = s.skipped().after(h) {
 		list, broken := s.directory(h, s.values.peek)
-		err = cmp.Or(unlessDamaged(broken), s.calls.closing())
+		err = unlessDamaged(broken)
 		for _, b := range list {
 			if b.file > 0 && !s.IsPending(b.digest) && !s.sharesPlace(b) {
 				err = errors.Join(err, s.punch(b))
 			}
 		}
+		err = cmp.Or(err, s.calls.closing()) // the next start frees what sharesPlace could not tell
 	}
 	return newest, err
 }
