@@ -342,7 +342,7 @@ type wantQueue struct {
 	pause       time.Duration // the last one
 	pausedUntil time.Time     // until then only batches that blocks need are fetched
 	lastAsked   time.Time     // when it last had to be asked for a batch that it should have pushed
-	optional    int           // fetches under way that no block needs
+	optional    []bft.Hash    // fetches under way that no block needs
 }
 
 func (q *wantQueue) add(w want) {
@@ -436,14 +436,16 @@ func (f *fetcher) take(proposer bft.ID) (w want, wait time.Duration, ok bool) {
 		case w.Decided:
 		case now.Before(q.pausedUntil):
 			return want{}, min(wait, q.pausedUntil.Sub(now)), false
-		case q.optional >= most:
+		case len(q.optional) >= most:
 			return want{}, wait, false // done will wake us
+		case slices.Contains(q.optional, w.Digest): // an old batch is in each open header of its author
+			continue
 		}
 		left := w.due.Sub(now)
 		if left <= 0 {
 			q.list = slices.Delete(q.list, i, i+1)
 			if !w.Decided {
-				q.optional++
+				q.optional = append(q.optional, w.Digest)
 			}
 			return w, 0, true
 		}
@@ -460,6 +462,6 @@ func (f *fetcher) release(w want) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	q := &f.queues[w.Proposer]
-	q.optional--
+	q.optional = slices.DeleteFunc(q.optional, func(d bft.Hash) bool { return d == w.Digest })
 	pace.Wake(q.wake)
 }
