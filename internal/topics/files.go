@@ -69,22 +69,19 @@ func (f *files) damage(err error) error {
 	return &lderrors.ErrCorrupted{Err: err}
 }
 
+// GetMeta begins anew if a kill or a full disk has ended the creation of a database. LevelDB would take that for damage.
 func (f *files) GetMeta() (storage.FileDesc, error) {
-	fd, err := f.Storage.GetMeta()
-	if _, torn := err.(*storage.ErrCorrupted); !torn && !os.IsNotExist(err) {
-		return fd, f.damage(err)
-	}
-	// A kill or a full disk can end the creation of a database before CURRENT is whole. LevelDB would take that for damage.
 	first := storage.FileDesc{Type: storage.TypeManifest}
-	switch all, failed := f.Storage.List(storage.TypeAll); {
-	case failed != nil:
-		return fd, failed
+	switch all, err := f.Storage.List(storage.TypeAll); {
+	case err != nil:
+		return storage.FileDesc{}, f.damage(err)
 	case len(all) == 0:
-		return fd, os.ErrNotExist
+		return storage.FileDesc{}, os.ErrNotExist
 	case len(all) == 1 && all[0] == first && !f.readOnly:
-		return fd, cmp.Or(f.Remove(first), os.ErrNotExist)
+		return storage.FileDesc{}, cmp.Or(f.Remove(first), os.ErrNotExist)
 	}
-	return fd, err
+	fd, err := f.Storage.GetMeta()
+	return fd, f.damage(err)
 }
 
 func (f *files) SetMeta(fd storage.FileDesc) error {

@@ -356,6 +356,7 @@ func TestAnUnfinishedCreationIsNoDamage(t *testing.T) {
 		"an empty CURRENT.0": {"MANIFEST-000000": first, "CURRENT.0": ""},
 		"only CURRENT.0":     {"CURRENT.0": ""},
 		"a whole CURRENT.0":  {"MANIFEST-000000": first, "CURRENT.0": "MANIFEST-000000\n"},
+		"a second attempt":   {"MANIFEST-000000": "", "CURRENT.0": "MANIFEST-000000\n"},
 		"no journal":         {"MANIFEST-000000": first, "CURRENT": "MANIFEST-000000\n"},
 		"an unnamed journal": {"MANIFEST-000000": first, "CURRENT": "MANIFEST-000000\n", "000001.log": ""},
 	} {
