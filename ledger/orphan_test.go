@@ -181,3 +181,26 @@ func TestABatchThatMaySoonExpireIsInEveryHeader(t *testing.T) {
 		t.Errorf("the next header lists %v, want %v", got, []bft.Hash{old})
 	}
 }
+
+// The last batch of a header in its proposer's turn is exempt from the share, so the allowance does not have it yet.
+func TestAnOldBatchFromATurnIsNotOvertaken(t *testing.T) {
+	const life, turn = 4 * DefaultEpochs, 4 * DefaultEpochs
+	for name, epoch := range map[string]uint64{"before the turn": turn - 2, "in the turn": turn} {
+		t.Run(name, func(t *testing.T) {
+			w := newLimited(t, 4, 1, Limits{Blocks: 2 * life, Values: sharesOf(4).Values})
+			l := lone{w.ledger(0), w}
+			l.leaders = 4
+			old := l.of(0, 30)
+			for l.height < epoch-1 {
+				l.block(0)
+			}
+			if got := l.opens(); !slices.Contains(got, old) || l.hasTurn(0, epoch) != (epoch == turn) {
+				t.Fatalf("the first header lists %v; turn: %t", got, l.hasTurn(0, epoch))
+			}
+			later := l.of(0, 20) // the share has no room for both
+			if got := l.opens(); !slices.Contains(got, old) {
+				t.Errorf("the next header lists %v: the old batch is %v, the later one %v", got, old, later)
+			}
+		})
+	}
+}

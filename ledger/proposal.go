@@ -73,7 +73,7 @@ func (m *Machine) propose(epoch uint64) Header {
 		if b.sealed > 0 && b.author != m.cfg.Self && m.listed(m.cfg.Self, b.digest) {
 			room -= b.sealed
 		}
-		if b.account().own() && !b.stale && !m.listed(m.cfg.Self, b.digest) {
+		if b.account().own() && !b.stale && due(b) {
 			allowed.admit(b) // before any orphan, and oldest first
 		}
 		if b.urgent && !b.stale && len(h.Batches) < MaxListed && due(b) && allowed.admit(b) {
