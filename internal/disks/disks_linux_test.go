@@ -83,7 +83,7 @@ func TestAChangedByteInTheHome(t *testing.T) {
 	s.until("the next era", func() bool { return strings.Contains(s.get("/v1/eras"), `"era":2`) })
 	run(t, program, "token", "issue", "--home", s.dir, "client")
 	lists := filepath.Join(s.dir, "token-lists")
-	s.disk.changeBytes(lists, s.disk.pages(lists))
+	s.frozen(func() { s.disk.changeBytes(lists, s.disk.pages(lists)) })
 	run(t, program, "token", "remove", "--home", s.dir, "client")
 	for name, repaired := range map[string]bool{"token-lists": true, "eras": true, "config.toml": false, "cluster.toml": false, "node.key": false, "coin.key": false} {
 		t.Log(name)
@@ -130,12 +130,14 @@ func TestBadPagesBesideARunningStore(t *testing.T) {
 			restart()
 			s.blocks(300, 1) // the topics write their journal
 			s.works()
-			for kind, path := range s.kinds() {
-				if role == "publisher" || strings.HasPrefix(kind, "topic") || strings.HasPrefix(kind, "ids") {
-					pages := s.disk.pages(path)
-					s.disk.changeBytes(path, pages[max(0, len(pages)-1):])
+			s.frozen(func() {
+				for kind, path := range s.kinds() {
+					if role == "publisher" || strings.HasPrefix(kind, "topic") || strings.HasPrefix(kind, "ids") {
+						pages := s.disk.pages(path)
+						s.disk.changeBytes(path, pages[max(0, len(pages)-1):])
+					}
 				}
-			}
+			})
 			s.works()
 			s.blocks(300, 1)
 			s.works()
@@ -154,7 +156,7 @@ func TestABadPageUnderARunningHost(t *testing.T) {
 	s.start()
 	s.works()
 	table := s.kinds()["records/N.ldb"]
-	s.disk.changeBytes(table, s.disk.pages(table)) // any one may be in the host's cache
+	s.frozen(func() { s.disk.changeBytes(table, s.disk.pages(table)) }) // any one may be in the host's cache
 	s.until("its end", func() bool {
 		for block := range 300 {
 			s.get(fmt.Sprint("/blocks/", block+1))

@@ -15,6 +15,8 @@ import (
 	"testing"
 	"time"
 
+	"golang.org/x/sys/unix"
+
 	"abad/internal/proctest"
 	"abad/internal/testnet"
 	"abad/net/nettest"
@@ -118,6 +120,15 @@ func (s *subject) ended() bool {
 	default:
 		return false
 	}
+}
+
+// frozen holds the subject still during a change to its disk. On btrfs each of its writes would move the pages that are to be hit.
+func (s *subject) frozen(change func()) {
+	check(s.t, s.process.Signal(unix.SIGSTOP))
+	var info unix.Siginfo
+	check(s.t, unix.Waitid(unix.P_PID, s.process.Pid, &info, unix.WSTOPPED|unix.WEXITED|unix.WNOWAIT, nil))
+	change()
+	check(s.t, s.process.Signal(unix.SIGCONT))
 }
 
 // until waits for something, and fails if the subject ends first.
