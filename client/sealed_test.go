@@ -37,7 +37,7 @@ type eras struct {
 	before func(values int)
 	says   api.Sealed // in all receipts; "": the truth
 
-	renewing sync.Mutex // a client asks for the status in the background, also while a test renews without mu
+	renewing sync.Mutex // a client asks for the status and the eras in the background, also while a test renews without mu
 
 	mu    sync.Mutex
 	keys  []*coin.PublicKey
@@ -127,6 +127,8 @@ func (e *eras) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		defer e.renewing.Unlock()
 		answer(api.Status{Nodes: e.nodes, Rules: e.rules, Era: uint64(len(e.keys))})
 	case "/v1/eras":
+		e.renewing.Lock()
+		defer e.renewing.Unlock()
 		answer(api.Eras{Key: e.key().String(), Links: codec.Marshal(e.links)})
 	case "/v1/values":
 		answer(e.take(batch.Value{ID: must(batch.ParseID(r.Header.Get(api.IDHeader))), Payload: body}))
