@@ -24,11 +24,11 @@ TESTFLAGS = -vet=off -timeout 2h -p $(JOBS) $(MORE)
 UNCACHED = -count=1 $(TESTFLAGS)
 
 # These start first, so that no processor waits for them at the end.
-LONGEST = ./internal/node ./cmd/abad ./internal/soak
+LONGEST = ./internal/node ./cmd/abad ./test/faults
 
 # What has goroutines, the longest first. The race detector makes tests several times as slow, and finds nothing in
 # protocols that are values, nor in daemons that a test builds and starts.
-CONCURRENT = ./internal/node . ./app ./bench ./client ./internal/accusation ./internal/beacons ./internal/doctor ./internal/follow ./internal/fresh ./internal/idindex ./internal/keygen ./internal/lab ./internal/logstore ./internal/logsync ./internal/member ./internal/metrics ./internal/node/attester ./internal/node/catchup ./internal/node/head ./internal/node/mempool ./internal/node/offline ./internal/node/outcomes ./internal/node/peers ./internal/node/rollback ./internal/node/signer ./internal/node/transfer ./internal/pace ./internal/proctest ./internal/repair ./internal/retry ./internal/server ./internal/soak/machine ./internal/survey ./internal/testnet ./internal/tiles ./internal/top ./internal/topics ./internal/transparency ./internal/unseal ./net ./store ./topic
+CONCURRENT = ./internal/node . ./app ./bench ./client ./internal/node/accusation ./internal/log/beacons ./internal/monitor/doctor ./internal/follow ./internal/log/fresh ./internal/log/idindex ./internal/node/keygen ./internal/lab ./internal/log/logstore ./internal/log/logsync ./internal/member ./internal/server/metrics ./internal/node/attester ./internal/node/catchup ./internal/node/head ./internal/node/mempool ./internal/node/offline ./internal/node/outcomes ./internal/node/peers ./internal/node/rollback ./internal/node/signer ./internal/node/transfer ./internal/base/pace ./internal/testing/proctest ./internal/log/repair ./internal/base/retry ./internal/server ./internal/testing/machine ./internal/monitor/survey ./internal/testing/testnet ./internal/transparency/tiles ./internal/monitor/top ./internal/log/topics ./internal/transparency ./internal/log/unseal ./net ./store ./topic
 
 # The race detector needs cgo. What the tests themselves build is built as usual, and so is in the cache.
 RACE = -race -exec 'env CGO_ENABLED=0'
@@ -48,7 +48,7 @@ SLOW_COMMANDS = ^Test(Bench|MembersComeAndGo)$$
 having = $(sort $(dir $(shell grep -rlE --include='*_test.go' --exclude-dir=tools '$(1)' .)))
 
 # What is tested in a browser.
-BROWSER = ./internal/page ./internal/clientcases ./internal/sim/play/web ./examples/play ./examples/arena ./examples/poker/internal/deck ./internal/site
+BROWSER = ./internal/page ./test/clients ./internal/sim/play/web ./examples/play ./examples/arena ./examples/poker/internal/deck ./internal/page/site
 
 .PHONY: advisories attack audit bench bench-full benchmarks browser build bundle check compare demo deploy env hunt lint lint-tools manifests module race race-slow reference release release-check screenshots site test test-release test-slow
 

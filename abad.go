@@ -51,10 +51,10 @@ import (
 	"time"
 
 	"abad/client"
-	"abad/internal/home"
+	"abad/internal/base/system"
 	"abad/internal/member"
+	"abad/internal/member/home"
 	"abad/internal/node"
-	"abad/internal/system"
 )
 
 // Options has settings that are not in the node's home. The zero value is usable.

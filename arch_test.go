@@ -16,7 +16,7 @@ import (
 
 	"golang.org/x/tools/go/packages"
 
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 // room is a package, and those of this module that it may import. Paths are without "internal/".
@@ -168,7 +168,7 @@ var apart = []room{
 
 // pure packages have no goroutines, clock, randomness, logs or IO, and do not iterate
 // over maps.
-var pure = []string{"bft", "internal/codec", "batch", "rbc", "aba", "acs", "ledger", "internal/decision", "internal/agree", "internal/outcome", "internal/handover", "internal/attest", "internal/chain", "internal/outbox", "internal/replica", "internal/dkg"}
+var pure = []string{"bft", "internal/base/codec", "batch", "rbc", "aba", "acs", "ledger", "internal/protocol/decision", "internal/protocol/agree", "internal/protocol/outcome", "internal/protocol/handover", "internal/protocol/attest", "internal/protocol/chain", "internal/protocol/outbox", "internal/protocol/replica", "internal/protocol/dkg"}
 
 // forbidden lists the imports that pure packages must not have.
 var forbidden = []string{
@@ -246,7 +246,7 @@ func TestArrowsPointDown(t *testing.T) {
 // owners has the type that owns all others in its package.
 var owners = map[string][]string{
 	"internal/node": {"Node", "driver"}, "internal/member": {"life"}, "internal/follow": {"Follower"},
-	"internal/logsync": {"Copier"}, "internal/server": {"Server"}, "internal/transparency": {"Log"},
+	"internal/log/logsync": {"Copier"}, "internal/server": {"Server"}, "internal/transparency": {"Log"},
 }
 
 // A part gets what it needs, and not its owner. The driver is a part of the node, and an owner itself.
@@ -321,7 +321,7 @@ func TestProtocolsArePure(t *testing.T) {
 func TestImpureIsFound(t *testing.T) {
 	tier.Slow(t)
 	found := map[string]bool{}
-	for _, p := range load(t, read, []string{"net", "internal/node/mempool", "internal/pace"}) {
+	for _, p := range load(t, read, []string{"net", "internal/node/mempool", "internal/base/pace"}) {
 		for _, file := range p.Syntax {
 			ast.Inspect(file, func(n ast.Node) bool {
 				found[impure(p.TypesInfo, n)] = true

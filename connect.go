@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"abad/client"
-	"abad/internal/home"
+	"abad/internal/member/home"
 )
 
 // OpenClient returns a client of the cluster in a cluster.toml, which sends token unless that is empty. The client uses all nodes,

@@ -14,10 +14,10 @@ import (
 
 	"abad/app"
 	"abad/bft"
-	"abad/internal/access"
-	"abad/internal/codec"
-	"abad/internal/home"
-	"abad/internal/release"
+	"abad/internal/base/access"
+	"abad/internal/base/codec"
+	"abad/internal/base/release"
+	"abad/internal/member/home"
 	"abad/proof"
 )
 

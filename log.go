@@ -11,12 +11,12 @@ import (
 	"abad/api"
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/agree"
-	"abad/internal/decision"
-	"abad/internal/fresh"
-	"abad/internal/logstore"
+	"abad/internal/log/fresh"
+	"abad/internal/log/logstore"
 	"abad/internal/node"
-	"abad/internal/outcome"
+	"abad/internal/protocol/agree"
+	"abad/internal/protocol/decision"
+	"abad/internal/protocol/outcome"
 	"abad/seal"
 )
 

@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"abad"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 // Whoever owns the module chooses its path. A script changes it everywhere.

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"abad"
-	"abad/internal/system"
+	"abad/internal/base/system"
 	"abad/store"
 )
 

@@ -9,7 +9,7 @@ import (
 	"abad"
 	"abad/api"
 	"abad/batch"
-	"abad/internal/testnet"
+	"abad/internal/testing/testnet"
 )
 
 func TestSealed(t *testing.T) {

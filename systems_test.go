@@ -13,8 +13,8 @@ import (
 	"strings"
 	"testing"
 
-	"abad/internal/proctest"
-	"abad/internal/tier"
+	"abad/internal/testing/proctest"
+	"abad/internal/testing/tier"
 )
 
 // The program type-checks for every system of a release. That takes seconds, and compiling it takes minutes.

@@ -125,12 +125,12 @@ func TestEveryCheckIsInATarget(t *testing.T) {
 
 // notRaced has the packages with goroutines that make race leaves out, and why.
 var notRaced = map[string]string{
-	"./cmd/abad":                "some of its tests are in COMMANDS",
-	"./examples/play":           "its tests start it as a program",
-	"./internal/attack":         "it is the faulty member, in programs that tests start",
-	"./internal/server/apitest": "it serves the tests of other packages",
-	"./internal/sim":            "each goroutine runs seeds of its own",
-	"./internal/sim/flp":        "each goroutine runs seeds of its own",
+	"./cmd/abad":                 "some of its tests are in COMMANDS",
+	"./examples/play":            "its tests start it as a program",
+	"./internal/lab/attack":      "it is the faulty member, in programs that tests start",
+	"./internal/testing/apitest": "it serves the tests of other packages",
+	"./internal/sim":             "each goroutine runs seeds of its own",
+	"./internal/sim/flp":         "each goroutine runs seeds of its own",
 }
 
 func TestWhatHasGoroutinesIsRaced(t *testing.T) {

@@ -8,7 +8,7 @@ import (
 	"iter"
 
 	"abad/api"
-	"abad/internal/topics"
+	"abad/internal/log/topics"
 	"abad/topic"
 )
 

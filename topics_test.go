@@ -10,7 +10,7 @@ import (
 
 	"abad"
 	"abad/api"
-	"abad/internal/testnet"
+	"abad/internal/testing/testnet"
 	"abad/topic"
 )
 

@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"abad/bft"
-	"abad/internal/codec"
+	"abad/internal/base/codec"
 )
 
 // Set is a set of bits.

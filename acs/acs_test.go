@@ -10,7 +10,7 @@ import (
 	"abad/bft"
 	"abad/bft/bfttest"
 	"abad/coin/cointest"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 	"abad/rbc"
 )
 

@@ -8,7 +8,7 @@ import (
 
 	"abad/aba"
 	"abad/bft"
-	"abad/internal/codec"
+	"abad/internal/base/codec"
 	"abad/rbc"
 )
 

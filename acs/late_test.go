@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"abad/bft"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 	"abad/rbc"
 )
 

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"abad/bft"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 // doubter runs an epoch twice. One machine gets every message twice, in sets with older

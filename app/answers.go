@@ -16,7 +16,7 @@ import (
 
 	"abad/api"
 	"abad/bft"
-	"abad/internal/access"
+	"abad/internal/base/access"
 )
 
 // reach waits until a block was applied.

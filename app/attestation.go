@@ -12,7 +12,7 @@ import (
 	"abad/api"
 	"abad/bft"
 	"abad/client"
-	"abad/internal/pace"
+	"abad/internal/base/pace"
 )
 
 // stateTopic returns the topic whose value is the hash of the state after a block. If the log

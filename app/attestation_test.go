@@ -13,7 +13,7 @@ import (
 	"testing"
 
 	"abad/client"
-	"abad/internal/testnet"
+	"abad/internal/testing/testnet"
 )
 
 // doubled is the tally with another rule.

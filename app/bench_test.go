@@ -11,7 +11,7 @@ import (
 
 	"abad/api"
 	"abad/client"
-	"abad/internal/testnet"
+	"abad/internal/testing/testnet"
 )
 
 // The time to check and carry out a command, without the log.

@@ -10,9 +10,9 @@ import (
 	"sync"
 	"time"
 
+	"abad/app/internal/probe"
 	"abad/coin"
-	"abad/internal/codec"
-	"abad/internal/probe"
+	"abad/internal/base/codec"
 )
 
 // Block is the input of [Machine.Apply]: what one block of the log holds for the application.

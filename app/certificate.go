@@ -17,7 +17,7 @@ import (
 
 	"abad/client"
 	"abad/coin"
-	"abad/internal/pace"
+	"abad/internal/base/pace"
 )
 
 // A certificate is one value in the log. Its lines are:

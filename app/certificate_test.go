@@ -19,9 +19,9 @@ import (
 	"abad/api"
 	"abad/client"
 	"abad/coin"
-	"abad/internal/home"
-	"abad/internal/testnet"
-	"abad/internal/tier"
+	"abad/internal/member/home"
+	"abad/internal/testing/testnet"
+	"abad/internal/testing/tier"
 	"abad/seal"
 )
 

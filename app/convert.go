@@ -23,8 +23,8 @@ import (
 	"github.com/dgraph-io/ristretto/v2/z"
 	"github.com/syndtr/goleveldb/leveldb/opt"
 
-	"abad/internal/codec"
-	"abad/internal/system"
+	"abad/internal/base/codec"
+	"abad/internal/base/system"
 )
 
 // Up to 0.4.0, a state was a database of badger. Its files are read here without opening that: badger would write to memory

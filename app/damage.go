@@ -11,9 +11,9 @@ import (
 
 	dberrors "github.com/syndtr/goleveldb/leveldb/errors"
 
-	"abad/internal/badgerdir"
-	"abad/internal/codec"
-	"abad/internal/system"
+	"abad/internal/base/badgerdir"
+	"abad/internal/base/codec"
+	"abad/internal/base/system"
 )
 
 // ErrDamaged means that the state's files are corrupt. Nothing was computed from them. If [Open] returns it, the

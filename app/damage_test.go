@@ -21,7 +21,7 @@ import (
 	"abad/api"
 	"abad/bft"
 	"abad/client"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 func must[T any](v T, err error) T {

@@ -18,9 +18,9 @@ import (
 	"github.com/syndtr/goleveldb/leveldb/opt"
 	"github.com/syndtr/goleveldb/leveldb/storage"
 
-	"abad/internal/badgerdir"
-	"abad/internal/codec"
-	"abad/internal/release"
+	"abad/internal/base/badgerdir"
+	"abad/internal/base/codec"
+	"abad/internal/base/release"
 )
 
 // The first byte of a key in the database says what it is for. The hash of the state

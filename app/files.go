@@ -16,7 +16,7 @@ import (
 	"github.com/syndtr/goleveldb/leveldb/journal"
 	"github.com/syndtr/goleveldb/leveldb/storage"
 
-	"abad/internal/system"
+	"abad/internal/base/system"
 )
 
 // files are those of LevelDB. It tries again for ever if one fails in the background, so they report that themselves.

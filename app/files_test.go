@@ -22,7 +22,7 @@ import (
 
 	"abad/bft"
 	"abad/client"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 // badDisk has a quota, and a file that cannot be read.

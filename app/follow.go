@@ -11,9 +11,9 @@ import (
 
 	"abad/api"
 	"abad/client"
-	"abad/internal/badgerdir"
-	"abad/internal/pace"
-	"abad/internal/system"
+	"abad/internal/base/badgerdir"
+	"abad/internal/base/pace"
+	"abad/internal/base/system"
 )
 
 // follow applies the log, block after block.

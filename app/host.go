@@ -16,7 +16,7 @@ import (
 	"abad/api"
 	"abad/bft"
 	"abad/client"
-	"abad/internal/pace"
+	"abad/internal/base/pace"
 )
 
 // Options configures a [Host].

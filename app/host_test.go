@@ -25,9 +25,9 @@ import (
 
 	"abad"
 	"abad/client"
-	"abad/internal/release"
-	"abad/internal/testnet"
-	"abad/internal/tier"
+	"abad/internal/base/release"
+	"abad/internal/testing/testnet"
+	"abad/internal/testing/tier"
 )
 
 // tally counts, by user.

@@ -17,7 +17,7 @@ import (
 	"time"
 
 	"abad/client"
-	"abad/internal/pace"
+	"abad/internal/base/pace"
 )
 
 // huge is an application with a large page.

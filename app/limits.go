@@ -6,8 +6,8 @@ import (
 	"sync"
 	"time"
 
-	"abad/internal/access"
-	"abad/internal/pace"
+	"abad/internal/base/access"
+	"abad/internal/base/pace"
 )
 
 // Limits of a host. A user sends each command to several hosts. One address can have half of everything else.

@@ -15,11 +15,11 @@ import (
 	"time"
 
 	"abad/api"
+	"abad/app/internal/probe"
 	"abad/bft"
 	"abad/coin"
-	"abad/internal/codec"
-	"abad/internal/pace"
-	"abad/internal/probe"
+	"abad/internal/base/codec"
+	"abad/internal/base/pace"
 )
 
 // Config says which application's state a [Machine] keeps, and where.

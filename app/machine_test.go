@@ -17,7 +17,7 @@ import (
 	"abad/app"
 	"abad/app/apptest"
 	"abad/bft"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 // script does what its commands say. Each is a list of words.

@@ -15,9 +15,9 @@ import (
 	"time"
 
 	"abad/client"
-	"abad/internal/access"
-	"abad/internal/pace"
-	"abad/internal/text"
+	"abad/internal/base/access"
+	"abad/internal/base/pace"
+	"abad/internal/base/text"
 )
 
 // Main is the main function of a program with one application:

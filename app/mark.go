@@ -10,8 +10,8 @@ import (
 	"abad/api"
 	"abad/bft"
 	"abad/client"
-	"abad/internal/codec"
-	"abad/internal/pace"
+	"abad/internal/base/codec"
+	"abad/internal/base/pace"
 )
 
 // mark is the newest block that the state has something of. A block's hash covers the cluster and all blocks before

@@ -18,9 +18,9 @@ import (
 	"abad/bft"
 	"abad/client"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
-	"abad/internal/testnet"
-	"abad/internal/tier"
+	"abad/internal/testing/apitest"
+	"abad/internal/testing/testnet"
+	"abad/internal/testing/tier"
 )
 
 // standIn is a node with a log in memory. It attests nothing.

@@ -12,8 +12,8 @@ import (
 	"abad/api"
 	"abad/bft"
 	"abad/client"
-	"abad/internal/testnet"
-	"abad/internal/tier"
+	"abad/internal/testing/testnet"
+	"abad/internal/testing/tier"
 )
 
 // nobody is an error that is nil, and yet no nil error.

@@ -10,7 +10,7 @@ import (
 
 	"abad/api"
 	"abad/bft"
-	"abad/internal/codec"
+	"abad/internal/base/codec"
 )
 
 // Each number of a user counts once. The state remembers the user's last command in each

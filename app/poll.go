@@ -17,8 +17,8 @@ import (
 	"sync/atomic"
 	"time"
 
-	"abad/internal/pace"
-	"abad/internal/text"
+	"abad/internal/base/pace"
+	"abad/internal/base/text"
 )
 
 // panel is the hosts of a session. Each is one voice.

@@ -19,8 +19,8 @@ import (
 	"time"
 
 	"abad/client"
-	"abad/internal/liar"
-	"abad/internal/tier"
+	"abad/internal/testing/liar"
+	"abad/internal/testing/tier"
 )
 
 // fourHosts returns the URLs of four hosts, and of their node.

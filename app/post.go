@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"abad/client"
-	"abad/internal/access"
+	"abad/internal/base/access"
 	"abad/seal"
 )
 

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"abad/bft"
-	"abad/internal/pace"
+	"abad/internal/base/pace"
 )
 
 // Preview returns what a command would do now, without executing it. Hosts must agree as in [Session.Ask]. The request

@@ -13,7 +13,7 @@ import (
 	"github.com/syndtr/goleveldb/leveldb/opt"
 	"github.com/syndtr/goleveldb/leveldb/util"
 
-	"abad/internal/codec"
+	"abad/internal/base/codec"
 )
 
 // LevelDB has the newest value of each record, and what the recent versions have replaced. So an earlier version can be

@@ -9,8 +9,8 @@ import (
 	"abad"
 	"abad/bft"
 	"abad/client"
-	"abad/internal/home"
-	"abad/internal/testnet"
+	"abad/internal/member/home"
+	"abad/internal/testing/testnet"
 )
 
 // stamps counts its commands, and says who has sent each one.

@@ -12,7 +12,7 @@ import (
 
 	"abad/api"
 	"abad/bft"
-	"abad/internal/text"
+	"abad/internal/base/text"
 )
 
 // sizeStatements say how large the state at a point is, so that a new host knows how much to take from a stranger.

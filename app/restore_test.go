@@ -18,9 +18,9 @@ import (
 	"abad/api"
 	"abad/bft"
 	"abad/client"
-	"abad/internal/codec"
-	"abad/internal/liar"
-	"abad/internal/tier"
+	"abad/internal/base/codec"
+	"abad/internal/testing/liar"
+	"abad/internal/testing/tier"
 )
 
 func serve(t *testing.T, handler http.Handler) string {

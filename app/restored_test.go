@@ -17,8 +17,8 @@ import (
 	"abad/api"
 	"abad/bft"
 	"abad/coin"
-	"abad/internal/statetest"
-	"abad/internal/tier"
+	"abad/internal/testing/statetest"
+	"abad/internal/testing/tier"
 )
 
 // whims does what it draws from each call, and keeps a hash of all calls in their order.

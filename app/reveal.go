@@ -9,7 +9,7 @@ import (
 	"log/slog"
 
 	"abad/api"
-	"abad/internal/codec"
+	"abad/internal/base/codec"
 	"abad/seal"
 )
 

@@ -16,7 +16,7 @@ import (
 	"abad/app/apptest"
 	"abad/bft"
 	"abad/coin"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 	"abad/seal"
 )
 

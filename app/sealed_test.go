@@ -23,9 +23,9 @@ import (
 	"abad/batch"
 	"abad/client"
 	"abad/coin"
-	"abad/internal/liar"
-	"abad/internal/testnet"
-	"abad/internal/tier"
+	"abad/internal/testing/liar"
+	"abad/internal/testing/testnet"
+	"abad/internal/testing/tier"
 	"abad/seal"
 )
 

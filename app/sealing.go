@@ -12,7 +12,7 @@ import (
 
 	"abad/batch"
 	"abad/coin"
-	"abad/internal/pace"
+	"abad/internal/base/pace"
 	"abad/seal"
 )
 

@@ -15,8 +15,8 @@ import (
 
 	"abad/api"
 	"abad/bft"
-	"abad/internal/pace"
-	"abad/internal/text"
+	"abad/internal/base/pace"
+	"abad/internal/base/text"
 )
 
 // Session sends one user's commands and questions to the hosts of an application. It is safe for concurrent use. Set

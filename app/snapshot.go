@@ -11,8 +11,8 @@ import (
 	"strconv"
 
 	"abad/bft"
-	"abad/internal/codec"
-	"abad/internal/release"
+	"abad/internal/base/codec"
+	"abad/internal/base/release"
 )
 
 // A snapshot is the state after a block whose hash the hosts attest:

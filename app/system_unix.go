@@ -9,7 +9,7 @@ import (
 	"syscall"
 	"time"
 
-	"abad/internal/pace"
+	"abad/internal/base/pace"
 )
 
 // lockFile waits until no other process has locked a file, which it makes if there is none. The

@@ -17,9 +17,9 @@ import (
 	"strings"
 	"time"
 
-	"abad/internal/release"
-	"abad/internal/system"
-	"abad/internal/text"
+	"abad/internal/base/release"
+	"abad/internal/base/system"
+	"abad/internal/base/text"
 )
 
 // patience is how long do and ask try to reach a host.

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"abad/api"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 // alarms asks for the wake-ups that a test wants, and tells it of those that come.

@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"strings"
 
-	"abad/internal/lanes"
+	"abad/internal/base/lanes"
 )
 
 // Name identifies a value in the log. Values have the same name only if both id and

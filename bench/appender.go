@@ -13,7 +13,7 @@ import (
 
 	"abad/api"
 	"abad/client"
-	"abad/internal/pace"
+	"abad/internal/base/pace"
 	"abad/topic"
 )
 

@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"abad/client"
-	"abad/internal/server/apitest"
+	"abad/internal/testing/apitest"
 )
 
 // Every planned entry is in a topic, and no request waits for an earlier one: the first is held until the second arrives.

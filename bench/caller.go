@@ -19,9 +19,9 @@ import (
 	"abad/api"
 	"abad/batch"
 	"abad/client"
-	"abad/internal/access"
-	"abad/internal/pace"
-	"abad/internal/text"
+	"abad/internal/base/access"
+	"abad/internal/base/pace"
+	"abad/internal/base/text"
 )
 
 // caller is a client that sends one value a request, or Bulk values, and waits for the answer before it sends the next.

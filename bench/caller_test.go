@@ -14,9 +14,9 @@ import (
 	"testing"
 
 	"abad/client"
-	"abad/internal/access"
+	"abad/internal/base/access"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
+	"abad/internal/testing/apitest"
 )
 
 // Callers keep the rate over both protocols, each value has a request, and there are as many connections as asked for.

@@ -18,7 +18,7 @@ import (
 
 	"github.com/quic-go/quic-go"
 
-	"abad/internal/pace"
+	"abad/internal/base/pace"
 	links "abad/net"
 )
 

@@ -14,8 +14,8 @@ import (
 	"abad/batch"
 	"abad/client"
 	"abad/coin"
-	"abad/internal/pace"
-	"abad/internal/system"
+	"abad/internal/base/pace"
+	"abad/internal/base/system"
 	"abad/seal"
 	"abad/topic"
 )

@@ -8,7 +8,7 @@ import (
 
 	"abad/batch"
 	"abad/client"
-	"abad/internal/pace"
+	"abad/internal/base/pace"
 )
 
 // birthAge is how long ids keep one birth. The log remembers at least five seconds.

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"abad/bft"
-	"abad/internal/pace"
+	"abad/internal/base/pace"
 )
 
 // The kinds of a [MovingFault].

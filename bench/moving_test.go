@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"abad/internal/server"
-	"abad/internal/server/apitest"
+	"abad/internal/testing/apitest"
 )
 
 // The fault goes round the nodes that have no other, never has more than it should, and leaves none behind.

@@ -9,7 +9,7 @@ import (
 
 	"abad/batch"
 	"abad/client"
-	"abad/internal/pace"
+	"abad/internal/base/pace"
 )
 
 // readers read the log at each node, and record when a value's content is there. A sealed value has its receipt

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"abad/internal/server"
-	"abad/internal/server/apitest"
+	"abad/internal/testing/apitest"
 )
 
 // A value that a node does not show counts as unread, and with the time that it has waited.

@@ -12,8 +12,8 @@ import (
 	"text/tabwriter"
 	"time"
 
-	"abad/internal/chart"
-	"abad/internal/system"
+	"abad/internal/base/chart"
+	"abad/internal/base/system"
 )
 
 // Result has the measurements of a run. A megabyte is 10^6 bytes.

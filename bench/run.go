@@ -8,7 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"abad/internal/pace"
+	"abad/internal/base/pace"
 )
 
 // Run puts load on the cluster and returns the measurements. The nodes must be ready. If

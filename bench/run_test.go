@@ -26,12 +26,12 @@ import (
 
 	"abad/batch"
 	"abad/client"
-	"abad/internal/access"
+	"abad/internal/base/access"
 	"abad/internal/netem"
 	"abad/internal/node"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
-	"abad/internal/tier"
+	"abad/internal/testing/apitest"
+	"abad/internal/testing/tier"
 	"abad/net/nettest"
 )
 

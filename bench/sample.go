@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"abad/client"
-	"abad/internal/pace"
+	"abad/internal/base/pace"
 )
 
 // samplePeriod is how often the sampler reads the counters.

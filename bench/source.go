@@ -14,7 +14,7 @@ import (
 	"abad/batch"
 	"abad/client"
 	"abad/coin"
-	"abad/internal/pace"
+	"abad/internal/base/pace"
 	"abad/seal"
 )
 

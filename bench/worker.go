@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"abad/client"
-	"abad/internal/pace"
+	"abad/internal/base/pace"
 )
 
 // worker is a client that streams its values. It has one pipeline at a time. If the node does

@@ -20,8 +20,8 @@ import (
 	"abad/api"
 	"abad/bft"
 	"abad/coin"
-	"abad/internal/access"
-	"abad/internal/text"
+	"abad/internal/base/access"
+	"abad/internal/base/text"
 )
 
 // These are aliases for the types of the same name in package [api], which documents them.

@@ -16,7 +16,7 @@ import (
 	"abad/batch"
 	"abad/client"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
+	"abad/internal/testing/apitest"
 )
 
 func connect(t testing.TB, conf client.Config) *client.Client {

@@ -15,8 +15,8 @@ import (
 	"abad/batch"
 	"abad/client"
 	"abad/internal/node"
-	"abad/internal/server/apitest"
-	"abad/internal/tier"
+	"abad/internal/testing/apitest"
+	"abad/internal/testing/tier"
 	"abad/ledger"
 )
 

@@ -14,7 +14,7 @@ import (
 	"abad/bft"
 	"abad/client"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
+	"abad/internal/testing/apitest"
 )
 
 // address is where one node after the other answers.

@@ -10,7 +10,7 @@ import (
 	"abad/batch"
 	"abad/client"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
+	"abad/internal/testing/apitest"
 )
 
 func codeOf(err error) api.Code {

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"abad/api"
-	"abad/internal/text"
+	"abad/internal/base/text"
 )
 
 // These describe binary agreements. They are aliases for the types in package [api].

@@ -20,8 +20,8 @@ import (
 	"abad/bft"
 	"abad/client"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
-	"abad/internal/tier"
+	"abad/internal/testing/apitest"
+	"abad/internal/testing/tier"
 	"abad/topic"
 )
 

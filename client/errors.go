@@ -18,7 +18,7 @@ import (
 
 	"abad/api"
 	"abad/batch"
-	"abad/internal/text"
+	"abad/internal/base/text"
 	"abad/proof"
 	"abad/topic"
 )

@@ -11,7 +11,7 @@ import (
 
 	"abad/client"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
+	"abad/internal/testing/apitest"
 )
 
 // A program that uses the node on the same machine.

@@ -11,7 +11,7 @@ import (
 
 	"abad/api"
 	"abad/bft"
-	"abad/internal/pace"
+	"abad/internal/base/pace"
 )
 
 const (

@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"abad/api"
-	"abad/internal/pace"
+	"abad/internal/base/pace"
 )
 
 // freshTries is how often a node is asked in one fresh read at most. Correct nodes differ only for a moment, as while one

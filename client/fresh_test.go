@@ -14,7 +14,7 @@ import (
 	"abad/batch"
 	"abad/client"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
+	"abad/internal/testing/apitest"
 )
 
 // freshOf returns a client with fresh reads of nodes that have no sockets.

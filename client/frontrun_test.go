@@ -11,7 +11,7 @@ import (
 	"abad/api"
 	"abad/batch"
 	"abad/client"
-	"abad/internal/server/apitest"
+	"abad/internal/testing/apitest"
 )
 
 // frontRun is a correct node that has taken a value and is slow. Meanwhile a faulty one has put other content into the log

@@ -15,8 +15,8 @@ import (
 
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/pace"
-	"abad/internal/text"
+	"abad/internal/base/pace"
+	"abad/internal/base/text"
 )
 
 const (

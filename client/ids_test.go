@@ -15,8 +15,8 @@ import (
 	"abad/batch"
 	"abad/bft"
 	"abad/client"
-	"abad/internal/testnet"
-	"abad/internal/tier"
+	"abad/internal/testing/testnet"
+	"abad/internal/testing/tier"
 )
 
 // dated gives a node a clock that is ahead by so much.

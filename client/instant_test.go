@@ -8,7 +8,7 @@ import (
 
 	"abad/batch"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
+	"abad/internal/testing/apitest"
 )
 
 // instant is a node that answers at once that a value is in block 1, and stores

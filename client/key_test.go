@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"abad/client"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 // forger returns a node whose links lead from the present key of another one to keys of its own. Former members

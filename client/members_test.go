@@ -13,7 +13,7 @@ import (
 	"testing"
 
 	"abad/client"
-	"abad/internal/access"
+	"abad/internal/base/access"
 )
 
 // A member's key vouches for its own address only. Otherwise a faulty member that controls the network could pose as f+1.

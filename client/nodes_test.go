@@ -11,8 +11,8 @@ import (
 	"abad/batch"
 	"abad/client"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
-	"abad/internal/testnet"
+	"abad/internal/testing/apitest"
+	"abad/internal/testing/testnet"
 	"abad/net/nettest"
 )
 

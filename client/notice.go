@@ -7,7 +7,7 @@ import (
 	"sync"
 	"time"
 
-	"abad/internal/text"
+	"abad/internal/base/text"
 )
 
 // Notice reports a problem with an address, and what the client does about it. See [Config].Notify.

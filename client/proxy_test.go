@@ -20,7 +20,7 @@ import (
 	"abad/api"
 	"abad/bft"
 	"abad/client"
-	"abad/internal/server/apitest"
+	"abad/internal/testing/apitest"
 	"abad/topic"
 )
 

@@ -13,7 +13,7 @@ import (
 	"abad/client"
 	"abad/internal/node"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
+	"abad/internal/testing/apitest"
 )
 
 // Each way to submit returns at once, and says how long the quota needs.

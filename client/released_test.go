@@ -20,8 +20,8 @@ import (
 	"abad/client"
 	"abad/coin"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
-	"abad/internal/server/openapitest"
+	"abad/internal/testing/apitest"
+	"abad/internal/testing/openapitest"
 	"abad/proof"
 	"abad/topic"
 )

@@ -11,7 +11,7 @@ import (
 	"net/http"
 	"time"
 
-	"abad/internal/pace"
+	"abad/internal/base/pace"
 )
 
 // bounds limits an answer. The number of bytes alone does not limit the memory, because

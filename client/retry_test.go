@@ -19,7 +19,7 @@ import (
 	"abad/batch"
 	"abad/client"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
+	"abad/internal/testing/apitest"
 	"abad/net/nettest"
 )
 

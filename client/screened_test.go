@@ -11,7 +11,7 @@ import (
 	"abad/api"
 	"abad/client"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
+	"abad/internal/testing/apitest"
 )
 
 // Only the first node claims a low limit. The other three take both values.

@@ -13,7 +13,7 @@ import (
 	"abad/bft"
 	"abad/client"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
+	"abad/internal/testing/apitest"
 	"abad/topic"
 )
 

@@ -22,7 +22,7 @@ import (
 	"abad/bft"
 	"abad/client"
 	"abad/coin"
-	"abad/internal/codec"
+	"abad/internal/base/codec"
 	"abad/ledger"
 	"abad/proof"
 	"abad/seal"

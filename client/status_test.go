@@ -13,7 +13,7 @@ import (
 	"abad/api"
 	"abad/batch"
 	"abad/client"
-	"abad/internal/server/apitest"
+	"abad/internal/testing/apitest"
 )
 
 // On four real nodes: after a submission, the client can watch the block, its votes and

@@ -16,9 +16,9 @@ import (
 
 	"abad/batch"
 	"abad/client"
-	"abad/internal/agree"
+	"abad/internal/protocol/agree"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
+	"abad/internal/testing/apitest"
 	"abad/net/nettest"
 )
 

@@ -7,7 +7,7 @@ import (
 	"abad/api"
 	"abad/client"
 	"abad/coin"
-	"abad/internal/server/apitest"
+	"abad/internal/testing/apitest"
 	"abad/proof"
 	"abad/topic"
 )

@@ -23,9 +23,9 @@ import (
 	"abad/client"
 	"abad/coin"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
-	"abad/internal/testnet"
-	"abad/internal/tier"
+	"abad/internal/testing/apitest"
+	"abad/internal/testing/testnet"
+	"abad/internal/testing/tier"
 	"abad/proof"
 	"abad/topic"
 )

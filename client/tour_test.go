@@ -18,9 +18,9 @@ import (
 	"abad/batch"
 	"abad/client"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
-	"abad/internal/testnet"
-	"abad/internal/tier"
+	"abad/internal/testing/apitest"
+	"abad/internal/testing/testnet"
+	"abad/internal/testing/tier"
 )
 
 // wires is [hosts] with answers that arrive piece by piece.

@@ -16,8 +16,8 @@ import (
 	"abad/api"
 	"abad/client"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
-	"abad/internal/testnet"
+	"abad/internal/testing/apitest"
+	"abad/internal/testing/testnet"
 	"abad/topic"
 )
 

@@ -15,10 +15,10 @@ import (
 	"abad/batch"
 	"abad/client"
 	"abad/coin"
-	"abad/internal/codec"
+	"abad/internal/base/codec"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
-	"abad/internal/testnet"
+	"abad/internal/testing/apitest"
+	"abad/internal/testing/testnet"
 	"abad/proof"
 )
 

@@ -12,7 +12,7 @@ import (
 
 	"abad/bft"
 	"abad/coin/bls12381"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 func sign(keys []*Key, msg []byte, from ...int) []Share {

@@ -16,8 +16,8 @@ import (
 
 	"abad/bft"
 	"abad/coin/bls12381"
-	"abad/internal/codec"
-	"abad/internal/tier"
+	"abad/internal/base/codec"
+	"abad/internal/testing/tier"
 )
 
 // seeded is a dealer's randomness that a test can repeat.

@@ -10,7 +10,7 @@ import (
 
 	"abad/bft"
 	"abad/coin/bls12381"
-	"abad/internal/codec"
+	"abad/internal/base/codec"
 )
 
 // ErrGroup marks data that is not the public part of a shared key.

@@ -9,7 +9,7 @@ import (
 
 	"abad/bft"
 	"abad/coin/bls12381"
-	"abad/internal/codec"
+	"abad/internal/base/codec"
 )
 
 // Sizes in bytes.

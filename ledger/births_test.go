@@ -7,7 +7,7 @@ import (
 
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 // The clocks of the client and of nodes 0 to 2 are right. The network stalls for ten seconds after nodes 0 and 1 have

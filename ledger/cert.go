@@ -6,7 +6,7 @@ import (
 
 	"abad/bft"
 	"abad/coin"
-	"abad/internal/codec"
+	"abad/internal/base/codec"
 )
 
 // A certificate proves its block and all earlier ones, because each header has the hash

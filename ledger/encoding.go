@@ -4,7 +4,7 @@ import (
 	"bytes"
 
 	"abad/bft"
-	"abad/internal/codec"
+	"abad/internal/base/codec"
 )
 
 // What each block needs many times is encoded directly, see package codec.

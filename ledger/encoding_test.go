@@ -10,7 +10,7 @@ import (
 	"abad/aba"
 	"abad/acs"
 	"abad/bft"
-	"abad/internal/codec"
+	"abad/internal/base/codec"
 	"abad/rbc"
 )
 

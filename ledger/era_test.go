@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"abad/bft"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 // An idle cluster ends its era K blocks after the block in which f+1 nodes name the next one, also if

@@ -8,7 +8,7 @@ import (
 	"abad/acs"
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/codec"
+	"abad/internal/base/codec"
 )
 
 // Entry is one call of an epoch's machine, as it is stored in the crash journal: a

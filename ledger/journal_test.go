@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"abad/bft"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 // restart rebuilds a node from its blocks, batches and journal, as a driver does after

@@ -8,7 +8,7 @@ import (
 
 	"abad/acs"
 	"abad/bft"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 	"abad/rbc"
 )
 

@@ -10,7 +10,7 @@ import (
 
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 // The index behaves like Go's map. Values come, are repeated and fall out, and the

@@ -8,8 +8,8 @@ import (
 
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/statetest"
-	"abad/internal/tier"
+	"abad/internal/testing/statetest"
+	"abad/internal/testing/tier"
 )
 
 const (

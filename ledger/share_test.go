@@ -8,7 +8,7 @@ import (
 	"abad/acs"
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 // With these limits, a share has 40 values and the slack 10.

@@ -7,7 +7,7 @@ import (
 
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/codec"
+	"abad/internal/base/codec"
 )
 
 // Limits say how much of the log the ledger remembers. They must be the same at all

@@ -7,7 +7,7 @@ import (
 	"abad/acs"
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 	"abad/rbc"
 )
 

@@ -15,7 +15,7 @@ import (
 	"github.com/quic-go/quic-go"
 
 	"abad/bft"
-	"abad/internal/pace"
+	"abad/internal/base/pace"
 )
 
 // rivalPauses is how many of the longest pauses a node waits after another process with

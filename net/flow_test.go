@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"abad/bft"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 func TestWindowHoldsBack(t *testing.T) {

@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"io"
 
-	"abad/internal/codec"
+	"abad/internal/base/codec"
 )
 
 const (

@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"abad/bft"
-	"abad/internal/codec"
+	"abad/internal/base/codec"
 )
 
 func readerOf(data []byte) *bufio.Reader { return bufio.NewReader(bytes.NewReader(data)) }

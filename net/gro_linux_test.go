@@ -12,7 +12,7 @@ import (
 	"golang.org/x/net/ipv4"
 	"golang.org/x/sys/unix"
 
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 func udpSocket(t testing.TB) *net.UDPConn {

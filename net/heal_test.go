@@ -9,7 +9,7 @@ import (
 
 	"abad/bft"
 	"abad/internal/netem"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 // healing cuts all nodes off from each other for a time, and returns how long it takes after that until

@@ -12,7 +12,7 @@ import (
 	"github.com/quic-go/quic-go"
 
 	"abad/bft"
-	"abad/internal/codec"
+	"abad/internal/base/codec"
 )
 
 // version is the version of frames and streams. Nodes with different versions have no links.

@@ -17,7 +17,7 @@ import (
 	"github.com/quic-go/quic-go/testutils/simnet"
 
 	"abad/bft"
-	"abad/internal/codec"
+	"abad/internal/base/codec"
 )
 
 // Frames for which a node of the roster loses its connection.

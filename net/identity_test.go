@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"abad/bft"
-	"abad/internal/codec"
+	"abad/internal/base/codec"
 )
 
 func TestStrangerIsRefused(t *testing.T) {

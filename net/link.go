@@ -13,7 +13,7 @@ import (
 	"golang.org/x/sync/semaphore"
 
 	"abad/bft"
-	"abad/internal/pace"
+	"abad/internal/base/pace"
 )
 
 // peer is another node in the roster.

@@ -15,8 +15,8 @@ import (
 	"github.com/quic-go/quic-go/testutils/simnet"
 
 	"abad/bft"
+	"abad/internal/base/pace"
 	"abad/internal/netem"
-	"abad/internal/pace"
 )
 
 func TestAllToAll(t *testing.T) {

@@ -7,7 +7,7 @@ import (
 	"net"
 	"time"
 
-	"abad/internal/pace"
+	"abad/internal/base/pace"
 )
 
 const (

@@ -6,8 +6,8 @@ import (
 	"sync"
 
 	"abad/bft"
-	retained "abad/internal/outbox"
-	"abad/internal/pace"
+	"abad/internal/base/pace"
+	retained "abad/internal/protocol/outbox"
 )
 
 // Outgoing is a message to one peer or to all.

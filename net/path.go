@@ -6,7 +6,7 @@ import (
 	"io"
 	"time"
 
-	"abad/internal/pace"
+	"abad/internal/base/pace"
 
 	"github.com/quic-go/quic-go"
 )

@@ -15,9 +15,9 @@ import (
 	"github.com/quic-go/quic-go/testutils/simnet"
 
 	"abad/bft"
+	"abad/internal/base/pace"
 	"abad/internal/netem"
-	"abad/internal/pace"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 // route is the way from one node to all others, under synctest.

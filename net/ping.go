@@ -15,8 +15,8 @@ import (
 	"github.com/quic-go/quic-go"
 
 	"abad/bft"
-	"abad/internal/codec"
-	"abad/internal/pace"
+	"abad/internal/base/codec"
+	"abad/internal/base/pace"
 )
 
 // QUIC and the dialer wait longer and longer for a peer that does not answer, and only one node of a pair can dial. So

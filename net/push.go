@@ -11,7 +11,7 @@ import (
 	"github.com/quic-go/quic-go"
 
 	"abad/bft"
-	"abad/internal/pace"
+	"abad/internal/base/pace"
 )
 
 // MaxHead is the maximum size of a push's head, in bytes. It is enough for a name and a

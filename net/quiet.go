@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"abad/bft"
-	"abad/internal/pace"
+	"abad/internal/base/pace"
 )
 
 // A peer is quiet if it has left packets unacknowledged for a few round trips. That is only a hint, which costs

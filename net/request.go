@@ -13,7 +13,7 @@ import (
 	"github.com/quic-go/quic-go"
 
 	"abad/bft"
-	"abad/internal/pace"
+	"abad/internal/base/pace"
 )
 
 // maxRequest is the maximum size of a request's body, in bytes. It is read before the

@@ -13,7 +13,7 @@ import (
 	"github.com/quic-go/quic-go"
 
 	"abad/bft"
-	"abad/internal/pace"
+	"abad/internal/base/pace"
 )
 
 // Transport manages all links of this node. It is safe for concurrent use, before,

@@ -7,7 +7,7 @@ import (
 
 	"abad/api"
 	"abad/bft"
-	"abad/internal/topictree"
+	"abad/internal/protocol/topictree"
 	"abad/ledger"
 )
 

@@ -13,7 +13,7 @@ import (
 
 	"abad/api"
 	"abad/batch"
-	"abad/internal/codec"
+	"abad/internal/base/codec"
 )
 
 // named lists the members that docs/proofs.md names, and encoded those of them that hold CBOR.

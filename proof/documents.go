@@ -8,9 +8,9 @@ import (
 	"abad/api"
 	"abad/batch"
 	"abad/coin"
-	"abad/internal/attest"
-	"abad/internal/decision"
-	"abad/internal/text"
+	"abad/internal/base/text"
+	"abad/internal/protocol/attest"
+	"abad/internal/protocol/decision"
 )
 
 // CheckValue verifies that the document's Value is in the log of the cluster with this key, in the document's Block. It

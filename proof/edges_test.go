@@ -14,8 +14,8 @@ import (
 	"abad/batch"
 	"abad/bft"
 	"abad/coin"
-	"abad/internal/codec"
-	"abad/internal/tier"
+	"abad/internal/base/codec"
+	"abad/internal/testing/tier"
 	"abad/ledger"
 	"abad/seal"
 )

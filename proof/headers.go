@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"abad/coin"
-	"abad/internal/codec"
+	"abad/internal/base/codec"
 	"abad/ledger"
 )
 

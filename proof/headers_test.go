@@ -8,7 +8,7 @@ import (
 	"abad/api"
 	"abad/batch"
 	"abad/coin"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 	"abad/ledger"
 	old "abad/testdata/releases/112e69c"
 )

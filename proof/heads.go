@@ -6,8 +6,8 @@ import (
 
 	"abad/bft"
 	"abad/coin"
-	"abad/internal/codec"
-	"abad/internal/topictree"
+	"abad/internal/base/codec"
+	"abad/internal/protocol/topictree"
 	"abad/ledger"
 )
 

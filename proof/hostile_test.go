@@ -11,8 +11,8 @@ import (
 	"abad/api"
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/codec"
-	"abad/internal/tier"
+	"abad/internal/base/codec"
+	"abad/internal/testing/tier"
 	"abad/ledger"
 )
 

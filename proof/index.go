@@ -6,8 +6,8 @@ import (
 
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/codec"
-	"abad/internal/release"
+	"abad/internal/base/codec"
+	"abad/internal/base/release"
 	"abad/ledger"
 )
 

@@ -10,7 +10,7 @@ import (
 	"abad/api"
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/codec"
+	"abad/internal/base/codec"
 	"abad/ledger"
 )
 

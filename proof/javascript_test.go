@@ -13,7 +13,7 @@ import (
 	"strings"
 	"testing"
 
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 func needProgram(t *testing.T, name string) {

@@ -47,7 +47,7 @@ import (
 	"abad/batch"
 	"abad/bft"
 	"abad/coin"
-	"abad/internal/codec"
+	"abad/internal/base/codec"
 	"abad/ledger"
 )
 

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 func TestVectorsAndChangesInPython(t *testing.T) {

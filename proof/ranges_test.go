@@ -13,8 +13,8 @@ import (
 	"abad/api"
 	"abad/bft"
 	"abad/coin"
-	"abad/internal/tier"
-	"abad/internal/topictree"
+	"abad/internal/protocol/topictree"
+	"abad/internal/testing/tier"
 )
 
 const rangesDigest = "5c1d832e1890f5e4c5e02022128e4a36143940b3c3b07d8a10e1e54dcecf5e09"

@@ -9,8 +9,8 @@ import (
 	"testing"
 
 	"abad/api"
-	"abad/internal/codec"
-	"abad/internal/tier"
+	"abad/internal/base/codec"
+	"abad/internal/testing/tier"
 	"abad/topic"
 )
 

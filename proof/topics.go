@@ -7,7 +7,7 @@ import (
 	"abad/api"
 	"abad/bft"
 	"abad/coin"
-	"abad/internal/topictree"
+	"abad/internal/protocol/topictree"
 	"abad/ledger"
 	"abad/topic"
 )

@@ -18,7 +18,7 @@ import (
 	"abad/api"
 	"abad/bft"
 	"abad/coin"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 	"abad/topic"
 )
 

@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"abad/bft"
-	"abad/internal/codec"
+	"abad/internal/base/codec"
 )
 
 // Kind distinguishes the messages.

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 // seeds is how many runs of the simulator the histories are chosen from.

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"abad/internal/sim/mutants"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 // plant replaces text that occurs exactly once in a file.

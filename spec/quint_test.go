@@ -12,7 +12,7 @@ import (
 	"testing"
 	"time"
 
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 var update = flag.Bool("update", false, "sample new traces, and keep them in "+keptFile)

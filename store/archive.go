@@ -11,7 +11,7 @@ import (
 	"strings"
 	"sync/atomic"
 
-	"abad/internal/pace"
+	"abad/internal/base/pace"
 )
 
 // Lasting records are meta records that accumulate for ever, and that only this node has: outcomes, and what it has said. They

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 // outcomes has the lasting records that a store must have.

@@ -15,8 +15,8 @@ import (
 
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/codec"
-	"abad/internal/pace"
+	"abad/internal/base/codec"
+	"abad/internal/base/pace"
 )
 
 // A backup begins with a header. Then come the key and the value of every record, each

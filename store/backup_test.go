@@ -13,7 +13,7 @@ import (
 
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/codec"
+	"abad/internal/base/codec"
 )
 
 // A backup of a store in use is a consistent snapshot, and a store restored from it has

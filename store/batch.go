@@ -9,7 +9,7 @@ import (
 	"sync"
 
 	"abad/bft"
-	"abad/internal/codec"
+	"abad/internal/base/codec"
 )
 
 // Pending describes a stored batch that no block has taken yet.

@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"abad/bft"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 func TestPutBatchIsIdempotent(t *testing.T) {

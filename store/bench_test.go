@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"abad/bft"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 // BenchmarkAppend measures the cost of a tick of the node: 20 votes of 100 bytes, made

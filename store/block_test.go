@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"abad/bft"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 func TestBlocksHaveNoGap(t *testing.T) {

@@ -13,8 +13,8 @@ import (
 	"syscall"
 
 	"abad/bft"
-	"abad/internal/codec"
-	"abad/internal/system"
+	"abad/internal/base/codec"
+	"abad/internal/base/system"
 )
 
 // A store of the first release has oldFormat. [Open] converts it if [Options].Convert says how:

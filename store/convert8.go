@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"abad/bft"
-	"abad/internal/pace"
-	"abad/internal/system"
+	"abad/internal/base/pace"
+	"abad/internal/base/system"
 )
 
 // A store of [badgerFormat] is converted in place. [Open] moves its files into a directory of their own, and copies the records

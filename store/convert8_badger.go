@@ -26,7 +26,7 @@ import (
 	"github.com/dgraph-io/badger/v4/y"
 	"github.com/dgraph-io/ristretto/v2/z"
 
-	"abad/internal/system"
+	"abad/internal/base/system"
 )
 
 // This file reads the files of badger 4.

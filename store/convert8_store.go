@@ -20,7 +20,7 @@ import (
 	"github.com/zeebo/blake3"
 
 	"abad/bft"
-	"abad/internal/codec"
+	"abad/internal/base/codec"
 )
 
 // oldStore reads a store that has everything in badger, without badger: that would verify all of it first, and begin to merge.

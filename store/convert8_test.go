@@ -17,12 +17,12 @@ import (
 	"github.com/dgraph-io/badger/v4/options"
 
 	"abad/batch"
-	"abad/internal/codec"
-	"abad/internal/tier"
+	"abad/internal/base/codec"
+	"abad/internal/testing/tier"
 )
 
 // writeBadgerStore writes records as the releases with that format did, the last ones to the redo log. Without checksums, it is
-// one of the earlier releases. Package soak converts what they have really written.
+// one of the earlier releases. The tests in test/faults convert what they have really written.
 func writeBadgerStore(t *testing.T, dir string, s *Store, found uint64, checksums bool) {
 	t.Helper()
 	must(t, os.MkdirAll(filepath.Join(dir, filesDir), 0o700), createRedo(dir))

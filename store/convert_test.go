@@ -10,8 +10,8 @@ import (
 	"testing"
 
 	"abad/bft"
-	"abad/internal/codec"
-	"abad/internal/tier"
+	"abad/internal/base/codec"
+	"abad/internal/testing/tier"
 )
 
 // oldSteps is the number of steps (see [writeStep]) in the stores of these tests.

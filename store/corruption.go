@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"abad/bft"
-	"abad/internal/pace"
+	"abad/internal/base/pace"
 )
 
 // ErrCorrupt says that a block, its names, its certificate or a batch is damaged, or is missing although it was stored. Peers

@@ -13,7 +13,7 @@ import (
 	"testing"
 
 	"abad/bft"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 // childDir makes the test binary run as the process that is killed.

@@ -16,7 +16,7 @@ import (
 	"time"
 
 	"abad/batch"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 // changeByte changes a byte in place, as a disk would.

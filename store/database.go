@@ -9,7 +9,7 @@ import (
 	"github.com/dgraph-io/badger/v4"
 	"github.com/dgraph-io/badger/v4/options"
 
-	"abad/internal/badgerdir"
+	"abad/internal/base/badgerdir"
 )
 
 // database is badger, as [records] uses it. It runs in memory: on disk it maps its files, so a quota or an unreadable page kills

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"unsafe"
 
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 func TestLargeBatchesAreInFiles(t *testing.T) {

@@ -7,7 +7,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"abad/internal/pace"
+	"abad/internal/base/pace"
 )
 
 // A fold moves writes from the redo log to the files where they stay: the log to segments, and the rest to [records]. The head

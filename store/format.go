@@ -11,9 +11,9 @@ import (
 	"syscall"
 
 	"abad/bft"
-	"abad/internal/codec"
-	"abad/internal/release"
-	"abad/internal/system"
+	"abad/internal/base/codec"
+	"abad/internal/base/release"
+	"abad/internal/base/system"
 )
 
 // format is the version of the store's files. Format 8 had the same records, and blocks by the same rules, all in badger.

@@ -13,7 +13,7 @@ import (
 	"path/filepath"
 	"syscall"
 
-	"abad/internal/system"
+	"abad/internal/base/system"
 )
 
 // The files of a store consist of frames:

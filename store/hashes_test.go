@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 // The index finds all that it was given, through flushes and merges, in few runs.

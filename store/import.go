@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"abad/bft"
-	"abad/internal/codec"
+	"abad/internal/base/codec"
 	"abad/ledger"
 )
 

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"testing"
 
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 func journalOf(t testing.TB, s *Store, epoch uint64) (all []string) {

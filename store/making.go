@@ -11,8 +11,8 @@ import (
 	"slices"
 	"strings"
 
-	"abad/internal/badgerdir"
-	"abad/internal/system"
+	"abad/internal/base/badgerdir"
+	"abad/internal/base/system"
 )
 
 // unfinishedFile exists from before the store's first file is made until the store is

@@ -10,7 +10,7 @@ import (
 	"syscall"
 	"testing"
 
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 // works checks that a store is new and can be used.

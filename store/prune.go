@@ -11,7 +11,7 @@ import (
 	"sync/atomic"
 
 	"abad/bft"
-	"abad/internal/pace"
+	"abad/internal/base/pace"
 )
 
 // Pruning raises a mark, which takes one small write. The upkeep then deletes files and makes holes in others. None of this needs

@@ -11,7 +11,7 @@ import (
 
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 func valueBytes(t *testing.T, s *Store) int64 {

@@ -13,7 +13,7 @@ import (
 	"syscall"
 	"testing"
 
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 func treeOf(t *testing.T, dir string) map[string]string {

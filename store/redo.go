@@ -12,7 +12,7 @@ import (
 
 	"github.com/zeebo/blake3"
 
-	"abad/internal/system"
+	"abad/internal/base/system"
 )
 
 // The redo log makes small writes cheap. It is one file with a fixed size that is written in place, with one system call and

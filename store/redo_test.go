@@ -12,7 +12,7 @@ import (
 	"strings"
 	"testing"
 
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 // fold moves the contents of the redo log to the other files.

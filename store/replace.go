@@ -12,7 +12,7 @@ import (
 
 	"github.com/dgraph-io/badger/v4"
 
-	"abad/internal/system"
+	"abad/internal/base/system"
 )
 
 // replacedPrefix begins the name of a directory with a store that was set aside. It is within the store's, which may be a mount point.

@@ -6,7 +6,7 @@ import (
 	"io"
 	"io/fs"
 
-	"abad/internal/system"
+	"abad/internal/base/system"
 )
 
 // Restore makes a store in dir from a backup. It first checks that the backup is complete,

@@ -9,7 +9,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 // withoutSyncs runs a call on a thread of its own, in which each fsync fails with EIO.

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"syscall"
 
-	"abad/internal/badgerdir"
-	"abad/internal/system"
+	"abad/internal/base/badgerdir"
+	"abad/internal/base/system"
 )
 
 // reserve is the part of MinFree that no large write may use.

@@ -9,8 +9,8 @@ import (
 	"syscall"
 	"testing"
 
-	"abad/internal/system"
-	"abad/internal/tier"
+	"abad/internal/base/system"
+	"abad/internal/testing/tier"
 )
 
 // ownDisk returns a file system for a test, or "" if the test has run in a process of its own.

@@ -12,7 +12,7 @@ import (
 	"syscall"
 	"time"
 
-	"abad/internal/system"
+	"abad/internal/base/system"
 )
 
 // spare is disk space that the store holds back. Where a file system copies on write, even a write in place needs room, and so does

@@ -9,8 +9,8 @@ import (
 	"sync/atomic"
 	"time"
 
-	"abad/internal/pace"
-	"abad/internal/system"
+	"abad/internal/base/pace"
+	"abad/internal/base/system"
 )
 
 // Store is an open store. It is safe for concurrent use.

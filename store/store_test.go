@@ -17,7 +17,7 @@ import (
 
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/codec"
+	"abad/internal/base/codec"
 )
 
 var quiet = slog.New(slog.NewTextHandler(io.Discard, nil))

@@ -7,7 +7,7 @@ import (
 	"math"
 	"time"
 
-	"abad/internal/pace"
+	"abad/internal/base/pace"
 )
 
 const (

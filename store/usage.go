@@ -9,7 +9,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"abad/internal/system"
+	"abad/internal/base/system"
 )
 
 // Usage is the disk space that the store uses, in bytes.

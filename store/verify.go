@@ -10,7 +10,7 @@ import (
 	"slices"
 	"time"
 
-	"abad/internal/pace"
+	"abad/internal/base/pace"
 )
 
 // Verify checks what no read of the log would: the indexes, the notes, and the records that only this node has. It

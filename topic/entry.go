@@ -39,7 +39,7 @@ import (
 	"strings"
 
 	"abad/bft"
-	"abad/internal/text"
+	"abad/internal/base/text"
 )
 
 const (

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"regexp"
 
-	"abad/internal/text"
+	"abad/internal/base/text"
 )
 
 // maxForm is how much of a text is examined to name its form. Nodes parse the keys of strangers too.

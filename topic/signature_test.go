@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 // keygen returns a way to run ssh-keygen in a new directory, which becomes the test's, and without the user's agent.

@@ -16,7 +16,7 @@ import (
 
 	"abad/api"
 	"abad/app"
-	"abad/internal/probe"
+	"abad/app/internal/probe"
 )
 
 // watched is an application with what the runtime has seen of it.

@@ -12,7 +12,7 @@ import (
 
 	"abad/app"
 	"abad/app/apptest"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 // kiosk has one paper, and orders the next when that is sold. It can have one mistake.

@@ -10,7 +10,7 @@ import (
 
 	"abad/app"
 	"abad/app/apptest"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 var users = []string{"alice", "bob", "carol"}

@@ -15,9 +15,9 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"abad/internal/access"
-	"abad/internal/home"
-	"abad/internal/text"
+	"abad/internal/base/access"
+	"abad/internal/base/text"
+	"abad/internal/member/home"
 )
 
 func accessCommand() *cli.Command {

@@ -13,10 +13,10 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"abad/bft"
-	"abad/internal/accusation"
-	"abad/internal/health"
-	"abad/internal/home"
-	"abad/internal/text"
+	"abad/internal/base/text"
+	"abad/internal/log/health"
+	"abad/internal/member/home"
+	"abad/internal/node/accusation"
 )
 
 func accusationsCommand() *cli.Command {

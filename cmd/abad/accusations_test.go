@@ -8,8 +8,8 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 
 	"abad/client"
-	"abad/internal/attack"
-	"abad/internal/pace"
+	"abad/internal/base/pace"
+	"abad/internal/lab/attack"
 )
 
 // equivocate HOME API contradicts itself in the name of the last member, which is stopped, until the node at API has seen it.

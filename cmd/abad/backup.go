@@ -18,12 +18,12 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"abad/bft"
-	"abad/internal/home"
-	"abad/internal/logstore"
+	"abad/internal/base/system"
+	"abad/internal/base/text"
+	"abad/internal/log/logstore"
 	"abad/internal/member"
+	"abad/internal/member/home"
 	"abad/internal/node"
-	"abad/internal/system"
-	"abad/internal/text"
 	"abad/store"
 )
 

@@ -15,12 +15,12 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"abad/bench"
-	"abad/internal/attack"
-	"abad/internal/home"
+	"abad/internal/base/text"
 	"abad/internal/lab"
+	"abad/internal/lab/attack"
+	"abad/internal/member/home"
+	"abad/internal/monitor/survey"
 	"abad/internal/netem"
-	"abad/internal/survey"
-	"abad/internal/text"
 )
 
 func benchCommand() *cli.Command {

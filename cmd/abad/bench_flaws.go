@@ -9,7 +9,7 @@ import (
 
 	"abad/bench"
 	"abad/internal/lab"
-	"abad/internal/survey"
+	"abad/internal/monitor/survey"
 )
 
 // The least that a run needs for its figures to mean anything. Below these limits they are wrong, and not just noisy.

@@ -8,8 +8,8 @@ import (
 
 	"github.com/urfave/cli/v2"
 
+	"abad/internal/base/text"
 	"abad/internal/lab"
-	"abad/internal/text"
 )
 
 // The target and the warnings go to standard error, before any load, so that they appear with --json too.

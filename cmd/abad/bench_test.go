@@ -11,7 +11,7 @@ import (
 
 	"abad/bench"
 	"abad/internal/lab"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 // One run with all features: bare processes, four nodes, one of them killed, results

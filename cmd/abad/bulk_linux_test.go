@@ -13,7 +13,7 @@ import (
 	"strings"
 	"testing"
 
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 // Clients send twice as much in bulk as the node has memory: first in bodies that do not end, then in one line.

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 const submitPage = "docs/submit.md"

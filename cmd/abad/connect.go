@@ -18,12 +18,12 @@ import (
 
 	"abad/api"
 	"abad/client"
-	"abad/internal/access"
-	"abad/internal/home"
+	"abad/internal/base/access"
+	"abad/internal/base/pace"
+	"abad/internal/base/text"
 	"abad/internal/lab"
-	"abad/internal/pace"
-	"abad/internal/survey"
-	"abad/internal/text"
+	"abad/internal/member/home"
+	"abad/internal/monitor/survey"
 )
 
 // defaultAPI is the API of node 0 in a cluster with the default ports.

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"testing"
 
-	"abad/internal/home"
 	"abad/internal/lab"
+	"abad/internal/member/home"
 )
 
 // The roster of members who have founded their cluster does not say where the APIs are. On one machine

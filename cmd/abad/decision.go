@@ -12,8 +12,8 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"abad/client"
-	"abad/internal/generals"
-	"abad/internal/text"
+	"abad/internal/base/text"
+	"abad/internal/sim/generals"
 )
 
 func voteCommand() *cli.Command {

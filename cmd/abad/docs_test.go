@@ -12,8 +12,8 @@ import (
 	"strings"
 	"testing"
 
-	"abad/internal/freeport"
-	"abad/internal/tier"
+	"abad/internal/base/freeport"
+	"abad/internal/testing/tier"
 )
 
 // page says how the commands of a page are run. A page that needs nothing has no entry in pages.

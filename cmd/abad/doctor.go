@@ -18,11 +18,11 @@ import (
 
 	"abad/api"
 	"abad/client"
-	"abad/internal/doctor"
-	"abad/internal/home"
+	"abad/internal/base/text"
 	"abad/internal/member"
-	"abad/internal/survey"
-	"abad/internal/text"
+	"abad/internal/member/home"
+	"abad/internal/monitor/doctor"
+	"abad/internal/monitor/survey"
 	"abad/store"
 )
 

@@ -10,7 +10,7 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"abad/internal/text"
+	"abad/internal/base/text"
 )
 
 // The library keeps the last value of a flag, and commands take an empty one for none. The checks in this file see the

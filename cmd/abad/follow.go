@@ -8,8 +8,8 @@ import (
 	"github.com/urfave/cli/v2"
 
 	node "abad"
-	"abad/internal/home"
-	"abad/internal/text"
+	"abad/internal/base/text"
+	"abad/internal/member/home"
 	"abad/internal/transparency"
 )
 

@@ -18,9 +18,9 @@ import (
 
 	node "abad"
 	"abad/bft"
-	"abad/internal/home"
-	"abad/internal/keygen"
-	"abad/internal/text"
+	"abad/internal/base/text"
+	"abad/internal/member/home"
+	"abad/internal/node/keygen"
 	"abad/store"
 )
 

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"abad/internal/freeport"
-	"abad/internal/tier"
+	"abad/internal/base/freeport"
+	"abad/internal/testing/tier"
 )
 
 // TestFoundingPage runs the commands of docs/founding.md for four members on this machine.

@@ -14,7 +14,7 @@ import (
 	"abad/api"
 	"abad/batch"
 	"abad/client"
-	"abad/internal/text"
+	"abad/internal/base/text"
 	"abad/proof"
 	"abad/seal"
 )

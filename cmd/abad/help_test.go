@@ -10,7 +10,7 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 // `abad help COMMAND` and `abad COMMAND --help` list all flags and subcommands.

@@ -23,9 +23,9 @@ import (
 
 	"abad/api"
 	"abad/bft"
-	"abad/internal/freeport"
-	"abad/internal/home"
-	"abad/internal/tier"
+	"abad/internal/base/freeport"
+	"abad/internal/member/home"
+	"abad/internal/testing/tier"
 	"abad/topic"
 	"abad/topic/sshkey"
 )

@@ -12,9 +12,9 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"abad/bft"
-	"abad/internal/home"
+	"abad/internal/base/text"
 	"abad/internal/lab"
-	"abad/internal/text"
+	"abad/internal/member/home"
 )
 
 // Default ports of the first node on a machine.

@@ -16,10 +16,10 @@ import (
 	"abad/api"
 	"abad/bft"
 	"abad/client"
-	"abad/internal/access"
-	"abad/internal/home"
-	"abad/internal/pace"
-	"abad/internal/text"
+	"abad/internal/base/access"
+	"abad/internal/base/pace"
+	"abad/internal/base/text"
+	"abad/internal/member/home"
 )
 
 func issueCommand() *cli.Command {

@@ -5,7 +5,7 @@ package main
 import (
 	"testing"
 
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 // organizationsPrelude has the functions of the scripts below.

@@ -12,8 +12,8 @@ import (
 
 	"abad/client"
 	"abad/coin"
-	"abad/internal/home"
-	"abad/internal/text"
+	"abad/internal/base/text"
+	"abad/internal/member/home"
 	"abad/proof"
 )
 

@@ -16,11 +16,11 @@ import (
 
 	"abad/bft"
 	"abad/examples/play"
-	"abad/internal/freeport"
-	"abad/internal/generals"
-	"abad/internal/home"
+	"abad/internal/base/freeport"
+	"abad/internal/base/text"
 	"abad/internal/lab"
-	"abad/internal/text"
+	"abad/internal/member/home"
+	"abad/internal/sim/generals"
 )
 
 func demoCommand() *cli.Command {

@@ -12,11 +12,11 @@ import (
 	"syscall"
 	"testing"
 
-	"abad/internal/freeport"
-	"abad/internal/home"
+	"abad/internal/base/freeport"
 	"abad/internal/lab"
-	"abad/internal/proctest"
-	"abad/internal/tier"
+	"abad/internal/member/home"
+	"abad/internal/testing/proctest"
+	"abad/internal/testing/tier"
 	"abad/net/nettest"
 )
 

@@ -17,7 +17,7 @@ import (
 	"abad/batch"
 	"abad/client"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
+	"abad/internal/testing/apitest"
 )
 
 // askLog runs abad log, and returns the values that it prints, or its error, and what it says besides.

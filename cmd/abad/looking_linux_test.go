@@ -12,10 +12,10 @@ import (
 	"syscall"
 	"testing"
 
-	"abad/internal/home"
 	"abad/internal/lab"
-	"abad/internal/proctest"
-	"abad/internal/tier"
+	"abad/internal/member/home"
+	"abad/internal/testing/proctest"
+	"abad/internal/testing/tier"
 )
 
 // treeOf describes each file and directory. Any change of one shows at least in its ctime.

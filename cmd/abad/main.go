@@ -23,9 +23,9 @@ import (
 	"github.com/urfave/cli/v2"
 
 	node "abad"
+	"abad/internal/base/pace"
+	"abad/internal/base/text"
 	"abad/internal/lab"
-	"abad/internal/pace"
-	"abad/internal/text"
 )
 
 // init keeps main on the first thread of the process, which [letTimersBeLate] needs.

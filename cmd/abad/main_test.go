@@ -21,10 +21,10 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 
 	"abad/client"
-	"abad/internal/access/certtest"
-	"abad/internal/freeport"
+	"abad/internal/base/freeport"
 	"abad/internal/lab"
-	"abad/internal/tier"
+	"abad/internal/testing/certtest"
+	"abad/internal/testing/tier"
 	"abad/seal"
 )
 

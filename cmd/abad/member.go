@@ -16,10 +16,10 @@ import (
 
 	"abad/api"
 	"abad/bft"
-	"abad/internal/home"
+	"abad/internal/base/names"
+	"abad/internal/base/text"
 	"abad/internal/member"
-	"abad/internal/names"
-	"abad/internal/text"
+	"abad/internal/member/home"
 	"abad/store"
 )
 

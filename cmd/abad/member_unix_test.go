@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
-	"abad/internal/freeport"
-	"abad/internal/tier"
+	"abad/internal/base/freeport"
+	"abad/internal/testing/tier"
 )
 
 // memberScript replaces a dead node, adds one, removes one and gives one a new key, while a client submits

@@ -14,9 +14,9 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"abad/internal/access"
-	"abad/internal/home"
-	"abad/internal/tier"
+	"abad/internal/base/access"
+	"abad/internal/member/home"
+	"abad/internal/testing/tier"
 )
 
 type fullDisk struct{}

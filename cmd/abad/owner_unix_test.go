@@ -11,10 +11,10 @@ import (
 	"syscall"
 	"testing"
 
-	"abad/internal/home"
 	"abad/internal/lab"
-	"abad/internal/proctest"
-	"abad/internal/tier"
+	"abad/internal/member/home"
+	"abad/internal/testing/proctest"
+	"abad/internal/testing/tier"
 )
 
 // If root writes into the home of another user, that user still owns all files.

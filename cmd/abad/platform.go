@@ -3,7 +3,7 @@ package main
 import (
 	"github.com/urfave/cli/v2"
 
-	"abad/internal/system"
+	"abad/internal/base/system"
 )
 
 // onlyWhereNodesRun makes a command refuse at once if it needs more than a client on a system that has no more.

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"abad/internal/system"
+	"abad/internal/base/system"
 )
 
 // On Windows, what needs a node is refused before anything is made, and clients are not.

@@ -21,11 +21,11 @@ import (
 	"golang.org/x/tools/go/packages"
 
 	"abad/api"
-	"abad/internal/doctor"
-	"abad/internal/metrics"
+	"abad/internal/monitor/doctor"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
+	"abad/internal/server/metrics"
 	"abad/internal/sim/flp"
+	"abad/internal/testing/apitest"
 	"abad/internal/transparency"
 )
 

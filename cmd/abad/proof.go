@@ -13,7 +13,7 @@ import (
 	"abad/api"
 	"abad/batch"
 	"abad/client"
-	"abad/internal/text"
+	"abad/internal/base/text"
 	"abad/proof"
 )
 

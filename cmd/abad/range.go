@@ -11,8 +11,8 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"abad/api"
-	"abad/internal/home"
-	"abad/internal/text"
+	"abad/internal/base/text"
+	"abad/internal/member/home"
 )
 
 // entryRange selects entries of a topic. From, To and Since are inclusive, and Until is not. A zero field sets no bound.

@@ -16,7 +16,7 @@ import (
 	"github.com/urfave/cli/v2"
 	"go.yaml.in/yaml/v2"
 
-	"abad/internal/home"
+	"abad/internal/member/home"
 )
 
 // The reference pages of the manual are what their sources say today. With -update, this test writes them.

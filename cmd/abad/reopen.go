@@ -17,10 +17,10 @@ import (
 	"abad/api"
 	"abad/bft"
 	"abad/client"
-	"abad/internal/home"
+	"abad/internal/base/text"
 	"abad/internal/lab"
-	"abad/internal/survey"
-	"abad/internal/text"
+	"abad/internal/member/home"
+	"abad/internal/monitor/survey"
 	"abad/ledger"
 	"abad/store"
 )

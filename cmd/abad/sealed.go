@@ -16,9 +16,9 @@ import (
 	"abad/api"
 	"abad/client"
 	"abad/coin"
-	"abad/internal/home"
-	"abad/internal/pace"
-	"abad/internal/text"
+	"abad/internal/base/pace"
+	"abad/internal/base/text"
+	"abad/internal/member/home"
 	"abad/proof"
 	"abad/seal"
 )

@@ -7,7 +7,7 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"abad/internal/text"
+	"abad/internal/base/text"
 )
 
 const (

@@ -14,8 +14,8 @@ import (
 	"github.com/urfave/cli/v2"
 	"golang.org/x/crypto/ssh"
 
-	"abad/internal/text"
-	"abad/internal/tier"
+	"abad/internal/base/text"
+	"abad/internal/testing/tier"
 )
 
 // privateKeyForms returns new keys in many encodings. They are different keys, so that hiding one does not hide another.

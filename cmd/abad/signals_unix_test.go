@@ -15,10 +15,10 @@ import (
 	"testing"
 	"time"
 
-	"abad/internal/freeport"
-	"abad/internal/proctest"
-	"abad/internal/testnet"
-	"abad/internal/tier"
+	"abad/internal/base/freeport"
+	"abad/internal/testing/proctest"
+	"abad/internal/testing/testnet"
+	"abad/internal/testing/tier"
 )
 
 // daemon is a cluster of one node, with its log.

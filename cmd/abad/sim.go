@@ -15,9 +15,9 @@ import (
 
 	"github.com/urfave/cli/v2"
 
+	"abad/internal/base/text"
 	"abad/internal/sim"
 	"abad/internal/sim/flp"
-	"abad/internal/text"
 )
 
 // Exit codes of abad sim, in addition to the common ones.

@@ -14,10 +14,10 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"abad/internal/freeport"
+	"abad/internal/base/freeport"
+	"abad/internal/base/text"
 	"abad/internal/sim/play"
 	"abad/internal/sim/play/web"
-	"abad/internal/text"
 )
 
 // gamePort is where users expect the game, and where their links lead.

@@ -15,7 +15,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 // All threads of a node have timerSlack, unless the process was started with a slack

@@ -15,13 +15,13 @@ import (
 	"github.com/urfave/cli/v2"
 
 	node "abad"
-	"abad/internal/access"
-	"abad/internal/home"
-	"abad/internal/keygen"
+	"abad/internal/base/access"
+	"abad/internal/base/text"
 	"abad/internal/lab"
+	"abad/internal/member/home"
 	"abad/internal/netem"
+	"abad/internal/node/keygen"
 	"abad/internal/server"
-	"abad/internal/text"
 )
 
 func startCommand() *cli.Command {

@@ -19,13 +19,13 @@ import (
 	"abad/api"
 	"abad/bft"
 	"abad/client"
-	"abad/internal/health"
-	"abad/internal/home"
-	"abad/internal/names"
-	"abad/internal/pace"
-	"abad/internal/survey"
-	"abad/internal/text"
-	"abad/internal/top"
+	"abad/internal/base/names"
+	"abad/internal/base/pace"
+	"abad/internal/base/text"
+	"abad/internal/log/health"
+	"abad/internal/member/home"
+	"abad/internal/monitor/survey"
+	"abad/internal/monitor/top"
 )
 
 func statusCommand() *cli.Command {

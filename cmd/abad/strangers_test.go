@@ -14,7 +14,7 @@ import (
 	"golang.org/x/crypto/ssh"
 	"golang.org/x/crypto/ssh/agent"
 
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 // Programs of others read and cosign the transparency log. They are in a module of their own, and share no code with it

@@ -7,7 +7,7 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"abad/internal/home"
+	"abad/internal/member/home"
 )
 
 // foreignCommands says what to type here for a command of etcdctl, drand or rekor-cli.

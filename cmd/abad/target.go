@@ -12,9 +12,9 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"abad/client"
-	"abad/internal/access"
-	"abad/internal/home"
+	"abad/internal/base/access"
 	"abad/internal/lab"
+	"abad/internal/member/home"
 )
 
 // A command with --api can also name its nodes with --cluster or --home. Both end up in --api, so the commands know nothing of them.

@@ -9,7 +9,7 @@ import (
 
 	"abad/api"
 	"abad/batch"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 func TestFlagsFirst(t *testing.T) {

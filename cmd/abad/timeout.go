@@ -12,8 +12,8 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"abad/client"
-	"abad/internal/pace"
-	"abad/internal/text"
+	"abad/internal/base/pace"
+	"abad/internal/base/text"
 )
 
 // addTimeout gives --timeout to a command that asks an API. It holds for the whole command.

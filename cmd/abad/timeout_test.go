@@ -15,7 +15,7 @@ import (
 
 	"abad/batch"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
+	"abad/internal/testing/apitest"
 )
 
 // deaf returns an address that takes connections and never answers.

@@ -16,13 +16,13 @@ import (
 	"abad/api"
 	"abad/batch"
 	"abad/client"
-	"abad/internal/c2sp"
-	"abad/internal/home"
-	"abad/internal/pace"
-	"abad/internal/system"
-	"abad/internal/text"
-	"abad/internal/tiles"
+	"abad/internal/base/pace"
+	"abad/internal/base/system"
+	"abad/internal/base/text"
+	"abad/internal/member/home"
 	"abad/internal/transparency"
+	"abad/internal/transparency/c2sp"
+	"abad/internal/transparency/tiles"
 )
 
 func tlogCommand() *cli.Command {

@@ -16,7 +16,7 @@ import (
 
 	"abad/api"
 	"abad/bft"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 // inFront returns the address of a proxy for the node in ABAD_API.

@@ -19,8 +19,8 @@ import (
 
 	"abad/api"
 	"abad/client"
-	"abad/internal/pace"
-	"abad/internal/text"
+	"abad/internal/base/pace"
+	"abad/internal/base/text"
 	"abad/topic"
 	"abad/topic/sshkey"
 )

@@ -9,8 +9,8 @@ import (
 
 	"abad/api"
 	"abad/client"
-	"abad/internal/codec"
-	"abad/internal/text"
+	"abad/internal/base/codec"
+	"abad/internal/base/text"
 	"abad/ledger"
 	"abad/proof"
 )

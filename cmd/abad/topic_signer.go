@@ -15,7 +15,7 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"abad/client"
-	"abad/internal/text"
+	"abad/internal/base/text"
 	"abad/topic"
 	"abad/topic/sshkey"
 )

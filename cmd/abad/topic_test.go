@@ -18,7 +18,7 @@ import (
 	"abad/api"
 	"abad/internal/node"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
+	"abad/internal/testing/apitest"
 	"abad/topic"
 )
 

@@ -8,7 +8,7 @@ import (
 
 	"abad/api"
 	"abad/client"
-	"abad/internal/text"
+	"abad/internal/base/text"
 )
 
 const (

@@ -15,7 +15,7 @@ import (
 
 	"abad/api"
 	"abad/coin"
-	"abad/internal/text"
+	"abad/internal/base/text"
 	"abad/proof"
 	"abad/topic"
 )

@@ -8,7 +8,7 @@ import (
 	"sync"
 	"testing"
 
-	"abad/internal/server/apitest"
+	"abad/internal/testing/apitest"
 )
 
 // Over TLS, a connection costs a distant client two round trips, and a request one.

@@ -12,7 +12,7 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"abad/internal/text"
+	"abad/internal/base/text"
 )
 
 // flagsFirst moves the flags of a command before its arguments, so that `abad submit

@@ -7,7 +7,7 @@ import (
 	"abad/batch"
 	"abad/client"
 	"abad/coin"
-	"abad/internal/server/apitest"
+	"abad/internal/testing/apitest"
 )
 
 // Other content has got into the log first under the id of a value. Only the true receipt holds.

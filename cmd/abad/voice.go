@@ -16,11 +16,11 @@ import (
 	"github.com/charmbracelet/x/term"
 	"github.com/urfave/cli/v2"
 
-	"abad/internal/home"
-	"abad/internal/release"
+	"abad/internal/base/release"
+	"abad/internal/base/system"
+	"abad/internal/base/text"
+	"abad/internal/member/home"
 	"abad/internal/sim"
-	"abad/internal/system"
-	"abad/internal/text"
 	"abad/store"
 )
 

@@ -10,7 +10,7 @@ import (
 	kybertest "go.dedis.ch/kyber/v3/util/test"
 	"pgregory.net/rapid"
 
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 var groups = []*Group{G1, G2, GT}

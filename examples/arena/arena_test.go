@@ -10,7 +10,7 @@ import (
 
 	"abad/app"
 	"abad/app/apptest"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 func look(t *testing.T, run *apptest.Run) (b Board) {

@@ -11,7 +11,7 @@ import (
 	"slices"
 	"testing"
 
-	"abad/internal/browser"
+	"abad/internal/testing/browser"
 )
 
 func TestMain(m *testing.M) { os.Exit(browser.Run(m)) }

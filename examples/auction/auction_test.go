@@ -13,7 +13,7 @@ import (
 
 	"abad/app"
 	"abad/app/apptest"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 	"abad/seal"
 )
 

@@ -10,7 +10,7 @@ import (
 
 	"abad/app"
 	"abad/app/apptest"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 func TestChat(t *testing.T) {

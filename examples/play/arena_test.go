@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"testing"
 
-	"abad/internal/browser"
+	"abad/internal/testing/browser"
 )
 
 // tap presses arrow keys, faster than the rules allow.

@@ -8,9 +8,9 @@ import (
 	"path/filepath"
 	"testing"
 
-	"abad/internal/browser"
-	"abad/internal/proctest"
-	"abad/internal/tier"
+	"abad/internal/testing/browser"
+	"abad/internal/testing/proctest"
+	"abad/internal/testing/tier"
 )
 
 // sell has a dealer put up a lot, for longer than the test takes.

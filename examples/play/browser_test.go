@@ -10,9 +10,9 @@ import (
 	"time"
 
 	"abad/examples/play"
-	"abad/internal/browser"
-	"abad/internal/proctest"
-	"abad/internal/testnet"
+	"abad/internal/testing/browser"
+	"abad/internal/testing/proctest"
+	"abad/internal/testing/testnet"
 )
 
 // program is abad, which is built once.

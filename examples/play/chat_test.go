@@ -15,7 +15,7 @@ import (
 	"github.com/chromedp/chromedp/kb"
 
 	"abad/examples/play"
-	"abad/internal/browser"
+	"abad/internal/testing/browser"
 )
 
 // texts are the messages that the page shows and has sent.

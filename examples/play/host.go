@@ -28,7 +28,7 @@ import (
 	"abad/examples/shop"
 	"abad/examples/slots"
 	"abad/examples/web"
-	"abad/internal/liar"
+	"abad/internal/testing/liar"
 )
 
 // Application is one of the examples.

@@ -19,9 +19,9 @@ import (
 	"abad/app"
 	"abad/bft"
 	"abad/examples/play"
-	"abad/internal/browser"
-	"abad/internal/liar"
-	"abad/internal/tier"
+	"abad/internal/testing/browser"
+	"abad/internal/testing/liar"
+	"abad/internal/testing/tier"
 )
 
 // caught waits until a page shows host 0 as a liar, and nobody else, and asks another one first.

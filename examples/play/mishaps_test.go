@@ -9,8 +9,8 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"abad/internal/browser"
-	"abad/internal/tier"
+	"abad/internal/testing/browser"
+	"abad/internal/testing/tier"
 )
 
 // TestMishaps does to one cluster what people do, and looks at what the pages say of it.

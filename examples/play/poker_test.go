@@ -18,8 +18,8 @@ import (
 	"abad/app"
 	"abad/client"
 	"abad/examples/poker"
-	"abad/internal/browser"
-	"abad/internal/tier"
+	"abad/internal/testing/browser"
+	"abad/internal/testing/tier"
 )
 
 // unhurried is more seconds for a step than a test waits.

@@ -20,7 +20,7 @@ import (
 	"abad/app"
 	"abad/examples/chat"
 	"abad/examples/play"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 // oldBlocks is enough for each fault of rules 0 to show.

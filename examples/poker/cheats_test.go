@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 const late = usualSeconds * time.Second

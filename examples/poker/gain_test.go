@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"abad/examples/poker/internal/deck"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 // Cid has 20 chips, seals a wrong share of the river, and folds. One of the others is a partner, bets everything on the worse cards, and

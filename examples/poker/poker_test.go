@@ -10,7 +10,7 @@ import (
 
 	"abad/app"
 	"abad/app/apptest"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 // The hosts show the cards that were dealt, each street only when its bets are in, and the best hand gets the pot.

@@ -13,7 +13,7 @@ import (
 	"abad/app"
 	"abad/app/apptest"
 	"abad/coin"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 // The file has what a club did with the code of release 34f4a9c, and the state after each step. Its hands are void for a bad envelope, a

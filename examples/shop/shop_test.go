@@ -12,7 +12,7 @@ import (
 
 	"abad/app"
 	"abad/app/apptest"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 func TestShop(t *testing.T) {

@@ -8,7 +8,7 @@ import (
 
 	"abad/app"
 	"abad/app/apptest"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 func TestPrize(t *testing.T) {

@@ -9,8 +9,8 @@ import (
 
 	"abad/bft"
 	"abad/client"
-	"abad/internal/beacons"
-	"abad/internal/pace"
+	"abad/internal/base/pace"
+	"abad/internal/log/beacons"
 	"abad/proof"
 )
 

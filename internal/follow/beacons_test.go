@@ -16,10 +16,10 @@ import (
 
 	"abad/api"
 	"abad/coin"
-	"abad/internal/logstore"
+	"abad/internal/log/logstore"
 	"abad/internal/node"
-	"abad/internal/server/apitest"
-	"abad/internal/tier"
+	"abad/internal/testing/apitest"
+	"abad/internal/testing/tier"
 	"abad/ledger"
 )
 

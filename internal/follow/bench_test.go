@@ -14,10 +14,10 @@ import (
 
 	"abad/batch"
 	"abad/client"
-	"abad/internal/pace"
-	"abad/internal/server/apitest"
-	"abad/internal/tiles"
+	"abad/internal/base/pace"
+	"abad/internal/testing/apitest"
 	"abad/internal/transparency"
+	"abad/internal/transparency/tiles"
 )
 
 // BenchmarkTiles measures how fast a new follower takes a log of a million values of 250 bytes, without tiles and with

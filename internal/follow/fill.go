@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"abad/bft"
-	"abad/internal/logstore"
-	"abad/internal/logsync"
-	"abad/internal/pace"
+	"abad/internal/base/pace"
+	"abad/internal/log/logstore"
+	"abad/internal/log/logsync"
 	"abad/store"
 )
 

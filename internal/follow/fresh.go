@@ -12,8 +12,8 @@ import (
 
 	"abad/bft"
 	"abad/client"
-	"abad/internal/fresh"
-	"abad/internal/pace"
+	"abad/internal/base/pace"
+	"abad/internal/log/fresh"
 )
 
 // Fresh waits until the copy has every block that any correct node had at the time of the call, and returns its height. It

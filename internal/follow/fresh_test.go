@@ -14,9 +14,9 @@ import (
 
 	"abad/api"
 	"abad/bft"
-	"abad/internal/fresh"
-	"abad/internal/server/apitest"
-	"abad/internal/tier"
+	"abad/internal/log/fresh"
+	"abad/internal/testing/apitest"
+	"abad/internal/testing/tier"
 )
 
 // claiming returns the address of a server that has a status and nothing else.

@@ -5,7 +5,7 @@ import (
 
 	"abad/api"
 	"abad/bft"
-	"abad/internal/logstore"
+	"abad/internal/log/logstore"
 	"abad/store"
 )
 

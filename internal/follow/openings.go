@@ -5,8 +5,8 @@ import (
 	"encoding/hex"
 
 	"abad/bft"
-	"abad/internal/logstore"
-	"abad/internal/unseal"
+	"abad/internal/log/logstore"
+	"abad/internal/log/unseal"
 )
 
 // unsealing ties the unsealer to the follower's peers.

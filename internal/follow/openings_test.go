@@ -11,8 +11,8 @@ import (
 	"abad/api"
 	"abad/bft"
 	"abad/client"
-	"abad/internal/server/apitest"
-	"abad/internal/tier"
+	"abad/internal/testing/apitest"
+	"abad/internal/testing/tier"
 	"abad/seal"
 )
 

@@ -6,8 +6,8 @@ import (
 	"net/http/httptest"
 	"testing"
 
-	"abad/internal/logstore"
-	"abad/internal/tier"
+	"abad/internal/log/logstore"
+	"abad/internal/testing/tier"
 	"abad/store"
 )
 

@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"abad/bft"
-	"abad/internal/logstore"
-	"abad/internal/logsync"
+	"abad/internal/log/logstore"
+	"abad/internal/log/logsync"
 )
 
 // What keeps a follower from going on, with the way out.

@@ -10,9 +10,9 @@ import (
 	"testing"
 	"time"
 
-	"abad/internal/logstore"
-	"abad/internal/server/apitest"
-	"abad/internal/tier"
+	"abad/internal/log/logstore"
+	"abad/internal/testing/apitest"
+	"abad/internal/testing/tier"
 	"abad/ledger"
 )
 

@@ -6,9 +6,9 @@ import (
 	"io"
 
 	"abad/bft"
-	"abad/internal/logsync"
-	"abad/internal/pace"
-	"abad/internal/repair"
+	"abad/internal/base/pace"
+	"abad/internal/log/logsync"
+	"abad/internal/log/repair"
 	"abad/ledger"
 	"abad/store"
 )

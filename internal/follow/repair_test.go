@@ -6,7 +6,7 @@ import (
 	"net/http/httptest"
 	"testing"
 
-	"abad/internal/server/apitest"
+	"abad/internal/testing/apitest"
 	"abad/store"
 )
 

@@ -8,10 +8,10 @@ import (
 	"testing"
 	"time"
 
-	"abad/internal/logstore"
-	"abad/internal/server/apitest"
-	"abad/internal/testnet"
-	"abad/internal/tier"
+	"abad/internal/log/logstore"
+	"abad/internal/testing/apitest"
+	"abad/internal/testing/testnet"
+	"abad/internal/testing/tier"
 )
 
 // A follower deletes old values, but none that its unsealer or its tiles have yet to read.

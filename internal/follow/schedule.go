@@ -9,9 +9,9 @@ import (
 
 	"abad/bft"
 	"abad/client"
-	"abad/internal/logstore"
-	"abad/internal/logsync"
-	"abad/internal/pace"
+	"abad/internal/base/pace"
+	"abad/internal/log/logstore"
+	"abad/internal/log/logsync"
 	"abad/store"
 )
 

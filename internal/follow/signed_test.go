@@ -8,8 +8,8 @@ import (
 
 	"abad/api"
 	"abad/bft"
-	"abad/internal/fresh"
-	"abad/internal/server/apitest"
+	"abad/internal/log/fresh"
+	"abad/internal/testing/apitest"
 	"abad/ledger"
 	"abad/store"
 )

@@ -11,8 +11,8 @@ import (
 
 	"abad/bft"
 	"abad/client"
-	"abad/internal/logstore"
-	"abad/internal/logsync"
+	"abad/internal/log/logstore"
+	"abad/internal/log/logsync"
 	"abad/ledger"
 )
 

@@ -7,8 +7,8 @@ import (
 
 	"abad/api"
 	"abad/bft"
-	"abad/internal/health"
-	"abad/internal/logstore"
+	"abad/internal/log/health"
+	"abad/internal/log/logstore"
 	"abad/store"
 )
 

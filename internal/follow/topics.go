@@ -4,8 +4,8 @@ import (
 	"context"
 
 	"abad/bft"
-	"abad/internal/codec"
-	"abad/internal/topics"
+	"abad/internal/base/codec"
+	"abad/internal/log/topics"
 	"abad/store"
 )
 

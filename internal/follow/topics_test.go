@@ -11,9 +11,9 @@ import (
 	"abad/api"
 	"abad/client"
 	"abad/internal/node"
-	"abad/internal/server/apitest"
-	"abad/internal/testnet"
-	"abad/internal/tier"
+	"abad/internal/testing/apitest"
+	"abad/internal/testing/testnet"
+	"abad/internal/testing/tier"
 	"abad/topic"
 )
 

@@ -12,10 +12,10 @@ import (
 	"abad/batch"
 	"abad/bft"
 	"abad/client"
-	"abad/internal/logstore"
-	"abad/internal/logsync"
+	"abad/internal/log/logstore"
+	"abad/internal/log/logsync"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
+	"abad/internal/testing/apitest"
 	"abad/ledger"
 )
 

@@ -9,7 +9,7 @@ import (
 
 	"abad/api"
 	"abad/bft"
-	"abad/internal/server/apitest"
+	"abad/internal/testing/apitest"
 )
 
 // scene is a view with a clock.

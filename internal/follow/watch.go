@@ -9,8 +9,8 @@ import (
 
 	"abad/api"
 	"abad/bft"
-	"abad/internal/logstore"
-	"abad/internal/pace"
+	"abad/internal/base/pace"
+	"abad/internal/log/logstore"
 )
 
 const (

@@ -7,9 +7,9 @@ import (
 
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/logstore"
-	"abad/internal/logsync"
-	"abad/internal/pace"
+	"abad/internal/base/pace"
+	"abad/internal/log/logstore"
+	"abad/internal/log/logsync"
 	"abad/ledger"
 	"abad/store"
 )

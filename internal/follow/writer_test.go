@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"abad/batch"
-	"abad/internal/logstore"
-	"abad/internal/logsync"
+	"abad/internal/log/logstore"
+	"abad/internal/log/logsync"
 	"abad/ledger"
 	"abad/store"
 )

@@ -13,11 +13,11 @@ import (
 	"abad/bft"
 	"abad/client"
 	"abad/coin"
-	"abad/internal/attack"
-	"abad/internal/decision"
-	"abad/internal/generals"
-	"abad/internal/home"
-	"abad/internal/pace"
+	"abad/internal/base/pace"
+	"abad/internal/lab/attack"
+	"abad/internal/member/home"
+	"abad/internal/protocol/decision"
+	"abad/internal/sim/generals"
 	"abad/proof"
 )
 

@@ -19,11 +19,11 @@ import (
 
 	"abad/bench"
 	"abad/client"
-	"abad/internal/access"
-	"abad/internal/attack"
-	"abad/internal/home"
+	"abad/internal/base/access"
+	"abad/internal/base/pace"
+	"abad/internal/lab/attack"
+	"abad/internal/member/home"
 	"abad/internal/netem"
-	"abad/internal/pace"
 )
 
 // FlagNetwork is a hidden flag of abad start and abad bench wire. It names a file with delays and

@@ -11,11 +11,11 @@ import (
 
 	"abad/api"
 	"abad/bench"
-	"abad/internal/attack"
-	"abad/internal/home"
+	"abad/internal/base/pace"
+	"abad/internal/lab/attack"
+	"abad/internal/member/home"
 	"abad/internal/netem"
-	"abad/internal/pace"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 // A member that claims for ever to be behind or ahead gets a bounded share of a node's bytes and work. The bounds

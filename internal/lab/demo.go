@@ -14,8 +14,8 @@ import (
 	"abad/api"
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/attack"
-	"abad/internal/survey"
+	"abad/internal/lab/attack"
+	"abad/internal/monitor/survey"
 )
 
 const (

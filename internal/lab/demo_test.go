@@ -10,8 +10,8 @@ import (
 
 	"abad/api"
 	"abad/batch"
-	"abad/internal/attack"
-	"abad/internal/pace"
+	"abad/internal/base/pace"
+	"abad/internal/lab/attack"
 )
 
 // The demo succeeds only if each value is in the log once.

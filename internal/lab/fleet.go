@@ -29,8 +29,8 @@ import (
 
 	"abad/api"
 	"abad/client"
-	"abad/internal/pace"
-	"abad/internal/survey"
+	"abad/internal/base/pace"
+	"abad/internal/monitor/survey"
 )
 
 // fleetReady is how long a cluster may take until all nodes are connected. 32 nodes on a slow disk

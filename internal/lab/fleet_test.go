@@ -17,7 +17,7 @@ import (
 	"time"
 
 	"abad"
-	"abad/internal/home"
+	"abad/internal/member/home"
 	"abad/internal/netem"
 )
 

@@ -14,10 +14,10 @@ import (
 
 	"abad/bft"
 	"abad/client"
-	"abad/internal/access"
-	"abad/internal/freeport"
-	"abad/internal/home"
-	"abad/internal/survey"
+	"abad/internal/base/access"
+	"abad/internal/base/freeport"
+	"abad/internal/member/home"
+	"abad/internal/monitor/survey"
 )
 
 // Home is the home of a node on this machine.

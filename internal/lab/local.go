@@ -9,7 +9,7 @@ import (
 	"sync"
 
 	"abad/api"
-	"abad/internal/text"
+	"abad/internal/base/text"
 )
 
 // localPatience is how long the nodes of a new cluster wait for one that does not start. They all

@@ -17,8 +17,8 @@ import (
 
 	"abad/app"
 	"abad/examples/play"
-	"abad/internal/freeport"
-	"abad/internal/pace"
+	"abad/internal/base/freeport"
+	"abad/internal/base/pace"
 )
 
 // PlayPorts is how many ports in a row [Play] needs: one for each host, and one for the deeds of the start page.

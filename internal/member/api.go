@@ -15,8 +15,8 @@ import (
 	"time"
 
 	"abad/api"
-	"abad/internal/access"
-	"abad/internal/home"
+	"abad/internal/base/access"
+	"abad/internal/member/home"
 	"abad/internal/page"
 	"abad/internal/server"
 )

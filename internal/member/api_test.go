@@ -11,10 +11,10 @@ import (
 	"testing"
 	"time"
 
-	"abad/internal/dkg"
-	"abad/internal/freeport"
-	"abad/internal/home"
-	"abad/internal/keygen"
+	"abad/internal/base/freeport"
+	"abad/internal/member/home"
+	"abad/internal/node/keygen"
+	"abad/internal/protocol/dkg"
 )
 
 // A member that connects again and again does not fill the others' logs.

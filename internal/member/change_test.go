@@ -12,9 +12,9 @@ import (
 
 	"abad/bft"
 	"abad/coin"
-	"abad/internal/home"
-	"abad/internal/keygen"
-	"abad/internal/pace"
+	"abad/internal/base/pace"
+	"abad/internal/member/home"
+	"abad/internal/node/keygen"
 	"abad/ledger"
 	"abad/net"
 	"abad/proof"

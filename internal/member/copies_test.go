@@ -11,10 +11,10 @@ import (
 
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/home"
+	"abad/internal/member/home"
 	"abad/internal/server"
-	"abad/internal/testnet"
-	"abad/internal/tier"
+	"abad/internal/testing/testnet"
+	"abad/internal/testing/tier"
 )
 
 // removal is node 0 of a cluster that prunes. It has dealt for the removal of node 1 before this start, and node 3 is away.

@@ -9,7 +9,7 @@ import (
 	"sync/atomic"
 
 	"abad/internal/follow"
-	"abad/internal/home"
+	"abad/internal/member/home"
 	"abad/store"
 )
 

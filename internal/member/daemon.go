@@ -6,8 +6,8 @@ import (
 	"strings"
 	"time"
 
-	"abad/internal/health"
-	"abad/internal/home"
+	"abad/internal/log/health"
+	"abad/internal/member/home"
 )
 
 // What nodes and followers have in common as daemons.

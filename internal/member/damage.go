@@ -11,11 +11,11 @@ import (
 	"abad/internal/node/offline"
 
 	"abad/bft"
-	"abad/internal/home"
-	"abad/internal/logstore"
+	"abad/internal/base/pace"
+	"abad/internal/base/system"
+	"abad/internal/log/logstore"
+	"abad/internal/member/home"
 	"abad/internal/node"
-	"abad/internal/pace"
-	"abad/internal/system"
 	"abad/store"
 )
 

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"abad/client"
-	"abad/internal/home"
+	"abad/internal/member/home"
 )
 
 // A follower keeps the last era that it has learned, but its operator may edit the addresses in cluster.toml afterward.

@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"abad/bft"
-	"abad/internal/home"
-	"abad/internal/pace"
+	"abad/internal/base/pace"
+	"abad/internal/member/home"
 	"abad/net"
 )
 

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"abad/bft"
-	"abad/internal/home"
-	"abad/internal/pace"
+	"abad/internal/base/pace"
+	"abad/internal/member/home"
 )
 
 // Node 3 asks, in simulated time. Each peer tells one history, from some time on.

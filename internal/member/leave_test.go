@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"abad/bft"
-	"abad/internal/home"
+	"abad/internal/member/home"
 	"abad/internal/node"
 )
 

@@ -15,11 +15,11 @@ import (
 	"time"
 
 	"abad/coin"
-	"abad/internal/accusation"
-	"abad/internal/home"
+	"abad/internal/base/pace"
+	"abad/internal/base/text"
+	"abad/internal/member/home"
 	"abad/internal/node"
-	"abad/internal/pace"
-	"abad/internal/text"
+	"abad/internal/node/accusation"
 	"abad/store"
 )
 

@@ -16,12 +16,12 @@ import (
 
 	"abad/bft"
 	"abad/coin"
-	"abad/internal/freeport"
-	"abad/internal/home"
-	"abad/internal/keygen"
+	"abad/internal/base/freeport"
+	"abad/internal/member/home"
 	"abad/internal/node"
-	"abad/internal/testnet"
-	"abad/internal/tier"
+	"abad/internal/node/keygen"
+	"abad/internal/testing/testnet"
+	"abad/internal/testing/tier"
 	"abad/ledger"
 	"abad/net"
 )

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"time"
 
+	"abad/internal/base/pace"
 	"abad/internal/follow"
-	"abad/internal/home"
-	"abad/internal/pace"
+	"abad/internal/member/home"
 	"abad/proof"
 )
 

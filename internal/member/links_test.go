@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"abad/internal/home"
+	"abad/internal/member/home"
 	"abad/proof"
 )
 

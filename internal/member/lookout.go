@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"abad/bft"
-	"abad/internal/home"
+	"abad/internal/base/pace"
+	"abad/internal/member/home"
 	"abad/internal/node"
-	"abad/internal/pace"
-	"abad/internal/replica"
+	"abad/internal/protocol/replica"
 	"abad/ledger"
 )
 

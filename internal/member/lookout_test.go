@@ -12,9 +12,9 @@ import (
 	"time"
 
 	"abad/bft"
-	"abad/internal/home"
+	"abad/internal/member/home"
 	"abad/internal/node"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 	"abad/net"
 )
 

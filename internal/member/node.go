@@ -11,13 +11,13 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"abad/bft"
-	"abad/internal/accusation"
-	"abad/internal/home"
-	"abad/internal/logstore"
-	"abad/internal/metrics"
+	"abad/internal/log/logstore"
+	"abad/internal/member/home"
 	"abad/internal/node"
+	"abad/internal/node/accusation"
 	"abad/internal/page"
 	"abad/internal/server"
+	"abad/internal/server/metrics"
 	"abad/store"
 )
 

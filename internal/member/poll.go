@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"abad/bft"
-	"abad/internal/home"
+	"abad/internal/member/home"
 )
 
 // poll has what peers say about later eras, one answer from each.

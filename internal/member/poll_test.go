@@ -9,7 +9,7 @@ import (
 	"abad/bft"
 	"abad/client"
 	"abad/internal/follow"
-	"abad/internal/home"
+	"abad/internal/member/home"
 	"abad/ledger"
 	"abad/net"
 	"abad/proof"

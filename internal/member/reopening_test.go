@@ -7,7 +7,7 @@ import (
 	"syscall"
 	"testing"
 
-	"abad/internal/home"
+	"abad/internal/member/home"
 )
 
 // A stop that meets a restart or a shortage is a clean one. One that meets a failure is not.

@@ -11,10 +11,10 @@ import (
 
 	"abad/bft"
 	"abad/coin"
-	"abad/internal/dkg"
-	"abad/internal/home"
-	"abad/internal/keygen"
-	"abad/internal/pace"
+	"abad/internal/base/pace"
+	"abad/internal/member/home"
+	"abad/internal/node/keygen"
+	"abad/internal/protocol/dkg"
 	"abad/net"
 	"abad/store"
 )

@@ -18,9 +18,9 @@ import (
 
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/freeport"
-	"abad/internal/home"
-	"abad/internal/tier"
+	"abad/internal/base/freeport"
+	"abad/internal/member/home"
+	"abad/internal/testing/tier"
 	"abad/ledger"
 )
 

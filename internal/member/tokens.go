@@ -12,10 +12,10 @@ import (
 
 	"abad/api"
 	"abad/client"
-	"abad/internal/access"
+	"abad/internal/base/access"
+	"abad/internal/base/pace"
 	"abad/internal/follow"
-	"abad/internal/home"
-	"abad/internal/pace"
+	"abad/internal/member/home"
 )
 
 // policy returns the access rules of a home. It reads the file of tokens again whenever that changes.

@@ -13,13 +13,13 @@ import (
 
 	"abad/api"
 	"abad/client"
-	"abad/internal/access"
+	"abad/internal/base/access"
 	"abad/internal/follow"
-	"abad/internal/home"
+	"abad/internal/member/home"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
-	"abad/internal/testnet"
-	"abad/internal/tier"
+	"abad/internal/testing/apitest"
+	"abad/internal/testing/testnet"
+	"abad/internal/testing/tier"
 )
 
 var quiet = slog.New(slog.DiscardHandler)

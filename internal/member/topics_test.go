@@ -8,8 +8,8 @@ import (
 	"testing/synctest"
 	"time"
 
-	"abad/internal/home"
-	"abad/internal/logstore"
+	"abad/internal/log/logstore"
+	"abad/internal/member/home"
 	"abad/internal/server"
 	"abad/store"
 )

@@ -10,7 +10,7 @@ import (
 	"strconv"
 	"strings"
 
-	"abad/internal/text"
+	"abad/internal/base/text"
 )
 
 // Matrix holds measured round-trip times between places.

@@ -23,7 +23,7 @@ import (
 	"strings"
 	"time"
 
-	"abad/internal/text"
+	"abad/internal/base/text"
 )
 
 // Network describes the network between n nodes. The zero value changes nothing.

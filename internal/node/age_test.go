@@ -14,10 +14,10 @@ import (
 	"abad/aba"
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/codec"
-	"abad/internal/decision"
-	"abad/internal/outcome"
-	"abad/internal/tier"
+	"abad/internal/base/codec"
+	"abad/internal/protocol/decision"
+	"abad/internal/protocol/outcome"
+	"abad/internal/testing/tier"
 	"abad/store"
 )
 

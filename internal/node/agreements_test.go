@@ -6,8 +6,8 @@ import (
 	"sync"
 	"testing"
 
-	"abad/internal/agree"
-	"abad/internal/codec"
+	"abad/internal/base/codec"
+	"abad/internal/protocol/agree"
 	"abad/store"
 )
 

@@ -8,10 +8,10 @@ import (
 
 	"abad/bft"
 	"abad/coin"
-	"abad/internal/attest"
-	"abad/internal/codec"
+	"abad/internal/base/codec"
 	"abad/internal/node/peers"
-	"abad/internal/wire"
+	"abad/internal/node/wire"
+	"abad/internal/protocol/attest"
 	"abad/net"
 )
 

@@ -6,12 +6,12 @@ import (
 	"testing"
 	"time"
 
-	"abad/internal/testnet"
+	"abad/internal/testing/testnet"
 
 	"abad/batch"
 	"abad/internal/node/mempool"
 	"abad/internal/node/signer"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 	"abad/ledger"
 )
 

@@ -11,7 +11,7 @@ import (
 	"abad/internal/netem"
 	"abad/internal/node/catchup"
 	"abad/internal/node/mempool"
-	"abad/internal/wire"
+	"abad/internal/node/wire"
 	"abad/net"
 )
 

@@ -10,15 +10,15 @@ import (
 	"time"
 
 	"abad/bft"
-	"abad/internal/attest"
-	"abad/internal/codec"
-	"abad/internal/logstore"
-	"abad/internal/logsync"
+	"abad/internal/base/codec"
+	"abad/internal/log/logstore"
+	"abad/internal/log/logsync"
 	"abad/internal/netem"
 	"abad/internal/node/catchup"
 	"abad/internal/node/mempool"
-	"abad/internal/tier"
-	"abad/internal/wire"
+	"abad/internal/node/wire"
+	"abad/internal/protocol/attest"
+	"abad/internal/testing/tier"
 	"abad/store"
 )
 

@@ -10,11 +10,11 @@ import (
 
 	"abad/bft"
 	"abad/coin"
-	"abad/internal/codec"
-	"abad/internal/logstore"
+	"abad/internal/base/codec"
+	"abad/internal/log/logstore"
 	"abad/internal/node/mempool"
-	"abad/internal/tier"
-	"abad/internal/wire"
+	"abad/internal/node/wire"
+	"abad/internal/testing/tier"
 	"abad/ledger"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	"abad/bft"
 	"abad/internal/node/mempool"
-	"abad/internal/wire"
+	"abad/internal/node/wire"
 	"abad/net"
 )
 

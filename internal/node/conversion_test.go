@@ -8,7 +8,7 @@ import (
 
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/codec"
+	"abad/internal/base/codec"
 	"abad/internal/node/offline"
 	"abad/ledger"
 	"abad/store"

@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 	"abad/store"
 )
 

@@ -10,9 +10,9 @@ import (
 	"abad/aba"
 	"abad/bft"
 	"abad/coin"
-	"abad/internal/decision"
 	"abad/internal/node/outcomes"
-	"abad/internal/tier"
+	"abad/internal/protocol/decision"
+	"abad/internal/testing/tier"
 	"abad/store"
 )
 

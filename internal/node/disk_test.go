@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"abad/internal/node/mempool"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 	"abad/store"
 )
 

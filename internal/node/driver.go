@@ -9,8 +9,9 @@ import (
 
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/decision"
-	"abad/internal/logstore"
+	"abad/internal/base/pace"
+	"abad/internal/base/system"
+	"abad/internal/log/logstore"
 	"abad/internal/node/catchup"
 	"abad/internal/node/head"
 	"abad/internal/node/mempool"
@@ -18,9 +19,8 @@ import (
 	"abad/internal/node/peers"
 	"abad/internal/node/rollback"
 	"abad/internal/node/signer"
-	"abad/internal/pace"
-	"abad/internal/replica"
-	"abad/internal/system"
+	"abad/internal/protocol/decision"
+	"abad/internal/protocol/replica"
 	"abad/ledger"
 	"abad/store"
 )

@@ -9,11 +9,11 @@ import (
 	"time"
 
 	"abad/batch"
-	"abad/internal/agree"
-	"abad/internal/logstore"
+	"abad/internal/log/logstore"
 	"abad/internal/netem"
 	"abad/internal/node/mempool"
-	"abad/internal/tier"
+	"abad/internal/protocol/agree"
+	"abad/internal/testing/tier"
 	"abad/ledger"
 )
 

@@ -4,10 +4,10 @@ import (
 	"context"
 
 	"abad/bft"
-	"abad/internal/logstore"
+	"abad/internal/log/logstore"
 	"abad/internal/node/offline"
 	"abad/internal/node/rollback"
-	"abad/internal/replica"
+	"abad/internal/protocol/replica"
 	"abad/ledger"
 	"abad/net"
 )

@@ -4,9 +4,9 @@ import (
 	"time"
 
 	"abad/bft"
+	"abad/internal/base/pace"
 	"abad/internal/node/peers"
-	"abad/internal/pace"
-	"abad/internal/wire"
+	"abad/internal/node/wire"
 	"abad/ledger"
 	"abad/net"
 )

@@ -11,10 +11,10 @@ import (
 	"abad/client"
 	"abad/coin"
 	"abad/internal/follow"
-	"abad/internal/logstore"
+	"abad/internal/log/logstore"
 	"abad/internal/node"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
+	"abad/internal/testing/apitest"
 	"abad/ledger"
 )
 

@@ -11,7 +11,7 @@ import (
 	"abad/batch"
 	"abad/bft"
 	"abad/coin"
-	"abad/internal/logstore"
+	"abad/internal/log/logstore"
 	"abad/internal/node/rollback"
 	"abad/ledger"
 	"abad/store"

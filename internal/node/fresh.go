@@ -10,11 +10,11 @@ import (
 
 	"abad/api"
 	"abad/bft"
-	"abad/internal/fresh"
+	"abad/internal/base/pace"
+	"abad/internal/base/retry"
+	"abad/internal/log/fresh"
 	"abad/internal/node/peers"
-	"abad/internal/pace"
-	"abad/internal/replica"
-	"abad/internal/retry"
+	"abad/internal/protocol/replica"
 )
 
 // A fresh read asks all members, this one too, for their frontiers, and waits until these prove that the log here lacks

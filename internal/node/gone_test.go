@@ -11,12 +11,12 @@ import (
 
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/logstore"
+	"abad/internal/base/pace"
+	"abad/internal/log/logstore"
 	"abad/internal/node/peers"
-	"abad/internal/pace"
-	"abad/internal/testnet"
-	"abad/internal/tier"
-	"abad/internal/wire"
+	"abad/internal/node/wire"
+	"abad/internal/testing/testnet"
+	"abad/internal/testing/tier"
 	"abad/ledger"
 	"abad/store"
 )

@@ -8,15 +8,15 @@ import (
 
 	"abad/aba"
 	"abad/bft"
-	"abad/internal/codec"
-	"abad/internal/decision"
-	"abad/internal/handover"
+	"abad/internal/base/codec"
+	"abad/internal/base/retry"
 	"abad/internal/node/outcomes"
 	"abad/internal/node/peers"
-	"abad/internal/outcome"
-	"abad/internal/retry"
-	"abad/internal/tier"
-	"abad/internal/wire"
+	"abad/internal/node/wire"
+	"abad/internal/protocol/decision"
+	"abad/internal/protocol/handover"
+	"abad/internal/protocol/outcome"
+	"abad/internal/testing/tier"
 	"abad/store"
 )
 

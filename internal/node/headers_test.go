@@ -9,10 +9,10 @@ import (
 
 	"abad/batch"
 	"abad/coin"
-	"abad/internal/logstore"
+	"abad/internal/log/logstore"
 	"abad/internal/node/offline"
-	"abad/internal/testnet"
-	"abad/internal/tier"
+	"abad/internal/testing/testnet"
+	"abad/internal/testing/tier"
 	"abad/ledger"
 	"abad/store"
 )

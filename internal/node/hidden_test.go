@@ -7,12 +7,12 @@ import (
 
 	"abad/batch"
 	"abad/coin"
-	"abad/internal/agree"
-	"abad/internal/codec"
-	"abad/internal/decision"
+	"abad/internal/base/codec"
 	"abad/internal/node/peers"
-	"abad/internal/outcome"
-	"abad/internal/wire"
+	"abad/internal/node/wire"
+	"abad/internal/protocol/agree"
+	"abad/internal/protocol/decision"
+	"abad/internal/protocol/outcome"
 )
 
 // Node 0 is far from nodes 1 and 2. The faulty node 3 copies each of its proposals behind a forged one, and gets that into

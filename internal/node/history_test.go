@@ -14,7 +14,7 @@ import (
 	"abad/acs"
 	"abad/api"
 	"abad/bft"
-	"abad/internal/logstore"
+	"abad/internal/log/logstore"
 	"abad/ledger"
 	"abad/net"
 )

@@ -10,9 +10,9 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"abad/internal/logstore"
-	"abad/internal/tier"
-	"abad/internal/wire"
+	"abad/internal/log/logstore"
+	"abad/internal/node/wire"
+	"abad/internal/testing/tier"
 	"abad/store"
 )
 

@@ -9,9 +9,9 @@ import (
 
 	"abad/bft"
 	"abad/coin"
+	"abad/internal/base/pace"
 	"abad/internal/node/mempool"
-	"abad/internal/outcome"
-	"abad/internal/pace"
+	"abad/internal/protocol/outcome"
 )
 
 // inside returns a field of a part by its path, for a test that injects a fault there or watches what no client can see.

@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"abad/internal/node/peers"
-	"abad/internal/tier"
-	"abad/internal/wire"
+	"abad/internal/node/wire"
+	"abad/internal/testing/tier"
 )
 
 // leaveOneCopy leaves the topics to node 0 and the faulty nodes, which sign no head. So the nodes that return need the last head of

@@ -9,7 +9,7 @@ import (
 
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 	"abad/ledger"
 )
 

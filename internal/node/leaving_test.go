@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"abad/bft"
-	"abad/internal/logstore"
+	"abad/internal/log/logstore"
 	"abad/net"
 )
 

@@ -3,8 +3,8 @@ package node
 import (
 	"slices"
 
-	"abad/internal/logstore"
-	"abad/internal/outcome"
+	"abad/internal/log/logstore"
+	"abad/internal/protocol/outcome"
 )
 
 // chooseProtocol is the one place that gives the parts what is in their files legacy*.go. Otherwise they run version 2.

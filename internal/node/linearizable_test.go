@@ -15,9 +15,9 @@ import (
 
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/codec"
-	"abad/internal/replica"
-	"abad/internal/tier"
+	"abad/internal/base/codec"
+	"abad/internal/protocol/replica"
+	"abad/internal/testing/tier"
 )
 
 // appendOnly is a log whose state is its length. The input says whether an operation is a write. Its output is how many values

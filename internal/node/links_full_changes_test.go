@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"abad/batch"
-	"abad/internal/logstore"
+	"abad/internal/log/logstore"
 	"abad/internal/node/mempool"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 // fillLinks gives a node a thin link, and values until it refuses them. It returns those that the node has promised to keep.

@@ -14,8 +14,8 @@ import (
 	"abad/api"
 	"abad/internal/node"
 	"abad/internal/server"
-	"abad/internal/testnet"
-	"abad/internal/tier"
+	"abad/internal/testing/testnet"
+	"abad/internal/testing/tier"
 )
 
 // duplex takes the answers of a stream.

@@ -11,7 +11,7 @@ import (
 
 	"abad/bft"
 	"abad/internal/node/mempool"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 	"abad/net"
 )
 

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 // Without the floor under the congestion window, these loads take 10 to 70 delays.

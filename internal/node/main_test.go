@@ -3,7 +3,7 @@ package node
 import (
 	"testing"
 
-	"abad/internal/testnet"
+	"abad/internal/testing/testnet"
 )
 
 func TestMain(m *testing.M) { testnet.Main(m) }

@@ -7,7 +7,7 @@ import (
 	"abad/acs"
 	"abad/api"
 	"abad/bft"
-	"abad/internal/names"
+	"abad/internal/base/names"
 	"abad/internal/node/mempool"
 	"abad/internal/node/peers"
 	"abad/ledger"

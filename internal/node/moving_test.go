@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"abad/batch"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 // restarted is an absence that the network has no part in.

@@ -13,11 +13,11 @@ import (
 
 	"abad/api"
 	"abad/bft"
-	"abad/internal/codec"
+	"abad/internal/base/codec"
 	"abad/internal/node/mempool"
-	"abad/internal/outcome"
-	"abad/internal/testnet"
-	"abad/internal/wire"
+	"abad/internal/node/wire"
+	"abad/internal/protocol/outcome"
+	"abad/internal/testing/testnet"
 	"abad/net"
 )
 

@@ -7,9 +7,9 @@ import (
 	"testing"
 	"time"
 
-	"abad/internal/fresh"
-	"abad/internal/logstore"
-	"abad/internal/wire"
+	"abad/internal/log/fresh"
+	"abad/internal/log/logstore"
+	"abad/internal/node/wire"
 )
 
 // A node cannot get the blocks, because nobody has the payload of the first one any more. It still

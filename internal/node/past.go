@@ -9,13 +9,13 @@ import (
 	"time"
 
 	"abad/bft"
-	"abad/internal/logsync"
+	"abad/internal/base/pace"
+	"abad/internal/base/retry"
+	"abad/internal/log/logsync"
 	"abad/internal/node/offline"
 	"abad/internal/node/peers"
 	"abad/internal/node/rollback"
-	"abad/internal/pace"
-	"abad/internal/replica"
-	"abad/internal/retry"
+	"abad/internal/protocol/replica"
 	"abad/ledger"
 )
 

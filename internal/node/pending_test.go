@@ -7,10 +7,10 @@ import (
 	"time"
 
 	"abad/batch"
-	"abad/internal/logstore"
+	"abad/internal/log/logstore"
 	"abad/internal/node/mempool"
-	"abad/internal/testnet"
-	"abad/internal/tier"
+	"abad/internal/testing/testnet"
+	"abad/internal/testing/tier"
 	"abad/ledger"
 	"abad/store"
 )

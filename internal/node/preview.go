@@ -4,8 +4,8 @@ import (
 	"time"
 
 	"abad/bft"
-	"abad/internal/replica"
-	"abad/internal/wire"
+	"abad/internal/node/wire"
+	"abad/internal/protocol/replica"
 	"abad/ledger"
 	"abad/net"
 )

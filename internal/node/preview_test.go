@@ -6,8 +6,8 @@ import (
 
 	"abad/acs"
 	"abad/bft"
-	"abad/internal/replica"
-	"abad/internal/wire"
+	"abad/internal/node/wire"
+	"abad/internal/protocol/replica"
 	"abad/ledger"
 	"abad/net"
 	"abad/rbc"

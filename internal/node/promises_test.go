@@ -9,12 +9,12 @@ import (
 	"time"
 
 	"abad/internal/node/head"
-	"abad/internal/wire"
+	"abad/internal/node/wire"
 	"abad/ledger"
 
 	"abad/batch"
 	"abad/internal/node/mempool"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 // promised reports whether a node says within a moment that a value is on its disk, as with a 202.

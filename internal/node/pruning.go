@@ -6,12 +6,12 @@ import (
 	"sync"
 
 	"abad/bft"
-	"abad/internal/codec"
-	"abad/internal/logstore"
+	"abad/internal/base/codec"
+	"abad/internal/base/pace"
+	"abad/internal/log/logstore"
 	"abad/internal/node/head"
 	"abad/internal/node/peers"
 	"abad/internal/node/signer"
-	"abad/internal/pace"
 	"abad/store"
 )
 

@@ -9,10 +9,10 @@ import (
 	"time"
 
 	"abad/bft"
-	"abad/internal/codec"
+	"abad/internal/base/codec"
 	"abad/internal/node/peers"
-	"abad/internal/tier"
-	"abad/internal/wire"
+	"abad/internal/node/wire"
+	"abad/internal/testing/tier"
 	"abad/net"
 	"abad/store"
 )

@@ -7,12 +7,12 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"abad/internal/testnet"
+	"abad/internal/testing/testnet"
 
 	"abad/batch"
 	"abad/bft"
 	"abad/coin"
-	"abad/internal/logstore"
+	"abad/internal/log/logstore"
 	"abad/ledger"
 	"abad/proof"
 )

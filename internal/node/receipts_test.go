@@ -11,7 +11,7 @@ import (
 	"abad/batch"
 	"abad/bft"
 	"abad/internal/node/head"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 	"abad/ledger"
 )
 

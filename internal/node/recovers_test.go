@@ -9,12 +9,12 @@ import (
 	"testing"
 	"time"
 
-	"abad/internal/codec"
+	"abad/internal/base/codec"
+	"abad/internal/log/topics"
 	"abad/internal/node/peers"
-	"abad/internal/testnet"
-	"abad/internal/tier"
-	"abad/internal/topics"
-	"abad/internal/wire"
+	"abad/internal/node/wire"
+	"abad/internal/testing/testnet"
+	"abad/internal/testing/tier"
 	"abad/store"
 )
 

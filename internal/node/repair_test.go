@@ -12,11 +12,11 @@ import (
 	"time"
 
 	"abad/api"
-	"abad/internal/logstore"
+	"abad/internal/log/logstore"
 	"abad/internal/node/offline"
 	"abad/internal/node/peers"
 	"abad/internal/node/rollback"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 	"abad/store"
 )
 

@@ -12,19 +12,19 @@ import (
 	"testing/synctest"
 	"time"
 
-	"abad/internal/testnet"
+	"abad/internal/testing/testnet"
 
 	"abad/batch"
 	"abad/bft"
 	"abad/coin"
-	"abad/internal/attest"
-	"abad/internal/codec"
-	"abad/internal/decision"
-	"abad/internal/logstore"
+	"abad/internal/base/codec"
+	"abad/internal/log/logstore"
+	topicstate "abad/internal/log/topics"
 	"abad/internal/node/peers"
-	"abad/internal/outcome"
-	topicstate "abad/internal/topics"
-	"abad/internal/wire"
+	"abad/internal/node/wire"
+	"abad/internal/protocol/attest"
+	"abad/internal/protocol/decision"
+	"abad/internal/protocol/outcome"
 	"abad/store"
 )
 

@@ -7,10 +7,10 @@ import (
 	"testing"
 	"time"
 
-	"abad/internal/logstore"
+	"abad/internal/log/logstore"
 	"abad/internal/node/peers"
-	"abad/internal/tier"
-	"abad/internal/wire"
+	"abad/internal/node/wire"
+	"abad/internal/testing/tier"
 )
 
 // One client keeps many requests for pruned beacons open. The node's own requests to its peers must not suffer.

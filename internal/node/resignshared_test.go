@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"abad/internal/logstore"
-	"abad/internal/tier"
+	"abad/internal/log/logstore"
+	"abad/internal/testing/tier"
 )
 
 // All tokens of a member count as one client, and so do all users of a shared token. Each of them waits three seconds, as a follower does.

@@ -11,17 +11,17 @@ import (
 	"testing"
 	"time"
 
-	"abad/internal/testnet"
+	"abad/internal/testing/testnet"
 
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/codec"
-	"abad/internal/decision"
-	"abad/internal/logstore"
+	"abad/internal/base/codec"
+	"abad/internal/log/logstore"
 	"abad/internal/node/mempool"
 	"abad/internal/node/rollback"
-	"abad/internal/replica"
-	"abad/internal/tier"
+	"abad/internal/protocol/decision"
+	"abad/internal/protocol/replica"
+	"abad/internal/testing/tier"
 )
 
 // One of four nodes is killed half-way. The others go on. When it is back, it catches up and takes

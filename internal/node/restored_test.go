@@ -14,13 +14,13 @@ import (
 	"abad/aba"
 	"abad/bft"
 	"abad/coin"
-	"abad/internal/decision"
 	"abad/internal/node/signer"
-	"abad/internal/replica"
-	"abad/internal/statetest"
-	"abad/internal/testnet"
-	"abad/internal/tier"
-	"abad/internal/wire"
+	"abad/internal/node/wire"
+	"abad/internal/protocol/decision"
+	"abad/internal/protocol/replica"
+	"abad/internal/testing/statetest"
+	"abad/internal/testing/testnet"
+	"abad/internal/testing/tier"
 )
 
 // voter is a node that does not run. The test plays its driver and its certifier.

@@ -15,11 +15,11 @@ import (
 
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/idindex"
-	"abad/internal/logstore"
+	"abad/internal/log/idindex"
+	"abad/internal/log/logstore"
 	"abad/internal/node/mempool"
 	"abad/internal/node/rollback"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 	"abad/ledger"
 	"abad/store"
 )

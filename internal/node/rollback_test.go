@@ -19,11 +19,11 @@ import (
 
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/attest"
-	"abad/internal/decision"
 	"abad/internal/node/rollback"
-	"abad/internal/tier"
-	"abad/internal/wire"
+	"abad/internal/node/wire"
+	"abad/internal/protocol/attest"
+	"abad/internal/protocol/decision"
+	"abad/internal/testing/tier"
 	"abad/net"
 )
 

@@ -6,14 +6,14 @@ import (
 	"testing"
 	"time"
 
-	"abad/internal/testnet"
+	"abad/internal/testing/testnet"
 	"abad/ledger"
 
 	"abad/api"
 	"abad/batch"
-	"abad/internal/logstore"
+	"abad/internal/log/logstore"
 	"abad/internal/node/mempool"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 // flood returns sealed values that cost their sender nearly nothing.

@@ -8,9 +8,9 @@ import (
 	"abad/aba"
 	"abad/bft"
 	"abad/coin"
-	"abad/internal/codec"
-	"abad/internal/decision"
-	"abad/internal/tier"
+	"abad/internal/base/codec"
+	"abad/internal/protocol/decision"
+	"abad/internal/testing/tier"
 	"abad/store"
 )
 

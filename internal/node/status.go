@@ -8,11 +8,11 @@ import (
 	"abad/acs"
 	"abad/api"
 	"abad/bft"
-	"abad/internal/health"
+	"abad/internal/base/pace"
+	"abad/internal/log/health"
 	"abad/internal/node/peers"
 	"abad/internal/node/transfer"
-	"abad/internal/pace"
-	"abad/internal/replica"
+	"abad/internal/protocol/replica"
 )
 
 // Status is the state of a node at one moment.

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"abad/batch"
+	"abad/internal/base/pace"
 	"abad/internal/node/mempool"
-	"abad/internal/pace"
 )
 
 // The replica's tests count the syncs for a block. The daemon must add none for a small batch.

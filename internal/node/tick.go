@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"abad/bft"
-	"abad/internal/logstore"
+	"abad/internal/log/logstore"
 	"abad/internal/node/rollback"
-	"abad/internal/replica"
-	"abad/internal/wire"
+	"abad/internal/node/wire"
+	"abad/internal/protocol/replica"
 	"abad/ledger"
 	"abad/net"
 	"abad/store"

@@ -7,11 +7,11 @@ import (
 	"sync"
 
 	"abad/bft"
-	"abad/internal/access"
-	"abad/internal/codec"
+	"abad/internal/base/access"
+	"abad/internal/base/codec"
+	"abad/internal/base/pace"
+	"abad/internal/base/retry"
 	"abad/internal/node/peers"
-	"abad/internal/pace"
-	"abad/internal/retry"
 )
 
 // The lists of the members' tokens go from node to node, so a revocation also reaches one that was down.

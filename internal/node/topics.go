@@ -9,11 +9,11 @@ import (
 	"abad/api"
 	"abad/batch"
 	"abad/bft"
+	"abad/internal/base/pace"
+	"abad/internal/log/topics"
 	"abad/internal/node/mempool"
 	"abad/internal/node/peers"
 	"abad/internal/node/signer"
-	"abad/internal/pace"
-	"abad/internal/topics"
 	"abad/proof"
 	"abad/topic"
 )

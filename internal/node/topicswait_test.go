@@ -5,8 +5,8 @@ import (
 	"testing"
 	"time"
 
-	"abad/internal/tier"
-	"abad/internal/wire"
+	"abad/internal/node/wire"
+	"abad/internal/testing/tier"
 )
 
 // Node 3 was left behind, and finds a change in its home when it starts. No peer has told it a height yet.

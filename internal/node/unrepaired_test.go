@@ -12,11 +12,11 @@ import (
 
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/codec"
-	"abad/internal/logstore"
-	"abad/internal/outcome"
-	"abad/internal/tier"
-	"abad/internal/wire"
+	"abad/internal/base/codec"
+	"abad/internal/log/logstore"
+	"abad/internal/node/wire"
+	"abad/internal/protocol/outcome"
+	"abad/internal/testing/tier"
 	"abad/store"
 )
 

@@ -10,9 +10,9 @@ import (
 	"testing"
 
 	"abad/bft"
-	"abad/internal/logstore"
+	"abad/internal/log/logstore"
 	"abad/internal/node/offline"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 	"abad/store"
 )
 

@@ -10,7 +10,7 @@ import (
 
 	"abad/batch"
 	"abad/internal/node/mempool"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 func quietCluster(t *testing.T, running ...int) *cluster {

@@ -9,8 +9,8 @@ import (
 
 	"abad/api"
 	"abad/bft"
-	"abad/internal/tier"
-	"abad/internal/topics"
+	"abad/internal/log/topics"
+	"abad/internal/testing/tier"
 )
 
 // These tests belong to WAITS.md.

@@ -16,7 +16,7 @@ import (
 
 	"abad/batch"
 	"abad/internal/node/mempool"
-	"abad/internal/testnet"
+	"abad/internal/testing/testnet"
 	"abad/net"
 )
 

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"abad/batch"
-	"abad/internal/browser"
+	"abad/internal/testing/browser"
 )
 
 // The page breaks no rule of WCAG 2.2 A and AA that axe-core can check, in light and

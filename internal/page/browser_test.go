@@ -23,14 +23,14 @@ import (
 	"abad/api"
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/access"
-	"abad/internal/browser"
-	"abad/internal/decision"
-	"abad/internal/health"
+	"abad/internal/base/access"
+	"abad/internal/log/health"
 	"abad/internal/node"
 	"abad/internal/page"
+	"abad/internal/protocol/decision"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
+	"abad/internal/testing/apitest"
+	"abad/internal/testing/browser"
 )
 
 func TestMain(m *testing.M) { os.Exit(browser.Run(m)) }

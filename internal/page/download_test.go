@@ -14,9 +14,9 @@ import (
 
 	"abad/api"
 	"abad/coin"
-	"abad/internal/browser"
 	"abad/internal/node"
-	"abad/internal/server/apitest"
+	"abad/internal/testing/apitest"
+	"abad/internal/testing/browser"
 	"abad/proof"
 	"abad/topic"
 )

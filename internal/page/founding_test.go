@@ -12,9 +12,9 @@ import (
 	"testing"
 
 	"abad"
-	"abad/internal/browser"
-	"abad/internal/freeport"
-	"abad/internal/home"
+	"abad/internal/base/freeport"
+	"abad/internal/member/home"
+	"abad/internal/testing/browser"
 )
 
 // While a cluster is being founded, the page says who is missing.

@@ -16,7 +16,7 @@ import (
 	"abad/coin/cointest"
 	"abad/internal/node"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
+	"abad/internal/testing/apitest"
 	"abad/rbc"
 )
 

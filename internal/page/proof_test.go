@@ -18,7 +18,7 @@ import (
 	"abad/batch"
 	"abad/client"
 	"abad/coin"
-	"abad/internal/browser"
+	"abad/internal/testing/browser"
 	"abad/proof"
 	"abad/seal"
 )

@@ -13,11 +13,11 @@ import (
 	"time"
 
 	"abad/client"
-	"abad/internal/browser"
-	"abad/internal/logstore"
+	"abad/internal/log/logstore"
 	"abad/internal/node"
-	"abad/internal/server/apitest"
-	"abad/internal/testnet"
+	"abad/internal/testing/apitest"
+	"abad/internal/testing/browser"
+	"abad/internal/testing/testnet"
 	"abad/proof"
 	"abad/topic"
 )

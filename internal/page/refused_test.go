@@ -10,7 +10,7 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"abad/internal/browser"
+	"abad/internal/testing/browser"
 	"abad/topic"
 )
 

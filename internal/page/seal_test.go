@@ -16,8 +16,8 @@ import (
 
 	"abad/batch"
 	"abad/coin"
-	"abad/internal/browser"
 	"abad/internal/page"
+	"abad/internal/testing/browser"
 	"abad/seal"
 )
 

@@ -20,9 +20,9 @@ import (
 	"abad"
 	"abad/bft"
 	"abad/client"
-	"abad/internal/browser"
-	"abad/internal/home"
-	"abad/internal/testnet"
+	"abad/internal/member/home"
+	"abad/internal/testing/browser"
+	"abad/internal/testing/testnet"
 )
 
 // renewed runs a cluster of one node in its second era. It returns the node, and what GET /v1/eras said in the first.

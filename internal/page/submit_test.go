@@ -8,7 +8,7 @@ import (
 
 	"github.com/chromedp/chromedp/kb"
 
-	"abad/internal/browser"
+	"abad/internal/testing/browser"
 )
 
 const lastReceipt = `document.querySelector("#receipts li")?.textContent`

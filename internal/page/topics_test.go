@@ -18,7 +18,7 @@ import (
 
 	"abad/api"
 	"abad/batch"
-	"abad/internal/browser"
+	"abad/internal/testing/browser"
 	"abad/topic"
 )
 

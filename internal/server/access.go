@@ -11,8 +11,8 @@ import (
 
 	"abad/api"
 	"abad/bft"
-	"abad/internal/access"
-	"abad/internal/logstore"
+	"abad/internal/base/access"
+	"abad/internal/log/logstore"
 )
 
 // public paths need no token. They serve probes and the files of the page, and reveal only whether

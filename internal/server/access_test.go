@@ -14,11 +14,11 @@ import (
 	"time"
 
 	"abad/client"
-	"abad/internal/access"
-	"abad/internal/access/certtest"
+	"abad/internal/base/access"
 	"abad/internal/page"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
+	"abad/internal/testing/apitest"
+	"abad/internal/testing/certtest"
 )
 
 // holders returns a token for each role, and a function that returns the policy with their grants.

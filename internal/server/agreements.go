@@ -9,9 +9,9 @@ import (
 	"abad/internal/node/spelling"
 
 	"abad/api"
-	"abad/internal/agree"
-	"abad/internal/decision"
-	"abad/internal/logstore"
+	"abad/internal/log/logstore"
+	"abad/internal/protocol/agree"
+	"abad/internal/protocol/decision"
 )
 
 // postProposal takes a value like postValue, and answers when the proposal is in the log.

@@ -8,12 +8,12 @@ import (
 
 	"abad/bft"
 	"abad/client"
-	"abad/internal/agree"
-	"abad/internal/decision"
-	"abad/internal/logstore"
+	"abad/internal/log/logstore"
 	"abad/internal/node"
+	"abad/internal/protocol/agree"
+	"abad/internal/protocol/decision"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
+	"abad/internal/testing/apitest"
 )
 
 // stuck returns the errors in its map, and otherwise never reaches an agreement.

@@ -10,15 +10,15 @@ import (
 	"strconv"
 	"time"
 
+	"abad/internal/base/system"
 	"abad/internal/node/mempool"
 	"abad/internal/node/transfer"
-	"abad/internal/system"
 
 	"abad/api"
-	"abad/internal/fresh"
-	"abad/internal/logstore"
+	"abad/internal/base/text"
+	"abad/internal/log/fresh"
+	"abad/internal/log/logstore"
 	"abad/internal/node"
-	"abad/internal/text"
 	"abad/store"
 )
 

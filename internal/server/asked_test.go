@@ -10,7 +10,7 @@ import (
 	"abad/batch"
 	"abad/internal/node"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
+	"abad/internal/testing/apitest"
 )
 
 // unsigned is a node whose protocol has made no certificate.

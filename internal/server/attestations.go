@@ -11,8 +11,8 @@ import (
 	"abad/internal/node/attester"
 
 	"abad/api"
-	"abad/internal/attest"
-	"abad/internal/decision"
+	"abad/internal/protocol/attest"
+	"abad/internal/protocol/decision"
 )
 
 // postStatement takes a value like postValue, and says for this node that the topic is this value.

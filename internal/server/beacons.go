@@ -14,8 +14,8 @@ import (
 	"abad/api"
 	"abad/bft"
 	"abad/coin"
-	"abad/internal/beacons"
-	"abad/internal/logstore"
+	"abad/internal/log/beacons"
+	"abad/internal/log/logstore"
 )
 
 // getBeacons returns stored beacons. It also works where the other nodes are gone: these sign pruned ones only while the client waits.

@@ -13,9 +13,9 @@ import (
 	"abad/api"
 	"abad/batch"
 	"abad/client"
-	"abad/internal/fresh"
+	"abad/internal/log/fresh"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
+	"abad/internal/testing/apitest"
 )
 
 // drand's clients can fetch a round by its number, also the next one before it exists. They cannot compute one from a time.

@@ -14,9 +14,9 @@ import (
 	"testing"
 
 	"abad/api"
-	"abad/internal/access"
+	"abad/internal/base/access"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
+	"abad/internal/testing/apitest"
 )
 
 // submitter returns a function that submits 250 bytes under a new key to a node that answers at once. It goes through

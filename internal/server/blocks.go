@@ -12,7 +12,7 @@ import (
 	"abad/api"
 	"abad/batch"
 	"abad/coin"
-	"abad/internal/logstore"
+	"abad/internal/log/logstore"
 	"abad/ledger"
 )
 

@@ -13,8 +13,8 @@ import (
 	"time"
 
 	"abad/batch"
-	"abad/internal/pace"
-	"abad/internal/text"
+	"abad/internal/base/pace"
+	"abad/internal/base/text"
 )
 
 // A JSON body can be this much longer than its value. base64 turns 3 bytes into 4, and an encoder

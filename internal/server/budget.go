@@ -13,8 +13,8 @@ import (
 
 	"abad/api"
 	"abad/batch"
-	"abad/internal/access"
-	"abad/internal/pace"
+	"abad/internal/base/access"
+	"abad/internal/base/pace"
 	"abad/topic"
 )
 

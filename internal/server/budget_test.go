@@ -16,10 +16,10 @@ import (
 
 	"abad/api"
 	"abad/batch"
-	"abad/internal/access"
+	"abad/internal/base/access"
 	"abad/internal/node"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
+	"abad/internal/testing/apitest"
 )
 
 // A token that has used up its budget leaves the others theirs. Time and pruning give it back.

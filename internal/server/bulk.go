@@ -12,8 +12,8 @@ import (
 
 	"abad/api"
 	"abad/batch"
-	"abad/internal/pace"
-	"abad/internal/text"
+	"abad/internal/base/pace"
+	"abad/internal/base/text"
 )
 
 const (

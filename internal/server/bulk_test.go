@@ -22,10 +22,10 @@ import (
 
 	"abad/api"
 	"abad/batch"
-	"abad/internal/access"
+	"abad/internal/base/access"
 	"abad/internal/node"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
+	"abad/internal/testing/apitest"
 )
 
 func lineAnswers(t testing.TB, body string) (answers []api.LineAnswer) {

@@ -10,7 +10,7 @@ import (
 
 	"abad/api"
 	"abad/batch"
-	"abad/internal/text"
+	"abad/internal/base/text"
 	"abad/seal"
 )
 

@@ -11,7 +11,7 @@ import (
 
 	"abad/api"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
+	"abad/internal/testing/apitest"
 )
 
 // served is a server without sockets.

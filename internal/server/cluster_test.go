@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"abad/api"
-	"abad/internal/access"
+	"abad/internal/base/access"
 	"abad/internal/server"
 )
 

@@ -14,7 +14,7 @@ import (
 	"abad/api"
 	"abad/batch"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
+	"abad/internal/testing/apitest"
 )
 
 // documentedCodes has the statuses of each code in docs/api.md.

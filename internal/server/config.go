@@ -14,7 +14,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"abad/api"
-	"abad/internal/access"
+	"abad/internal/base/access"
 	"abad/internal/transparency"
 )
 

@@ -8,9 +8,9 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"abad/internal/access"
-	"abad/internal/pace"
-	"abad/internal/system"
+	"abad/internal/base/access"
+	"abad/internal/base/pace"
+	"abad/internal/base/system"
 )
 
 // conns holds the open connections of a listener. It refuses none. If there are too many, it closes

@@ -14,8 +14,8 @@ import (
 	"abad/aba"
 	"abad/api"
 	"abad/bft"
-	"abad/internal/decision"
-	"abad/internal/handover"
+	"abad/internal/protocol/decision"
+	"abad/internal/protocol/handover"
 )
 
 // postVote casts this node's vote. The vote is durable before the answer.

@@ -18,13 +18,13 @@ import (
 	"abad/client"
 	"abad/coin"
 	"abad/coin/cointest"
-	"abad/internal/agree"
-	"abad/internal/decision"
-	"abad/internal/handover"
+	"abad/internal/base/text"
 	"abad/internal/node"
+	"abad/internal/protocol/agree"
+	"abad/internal/protocol/decision"
+	"abad/internal/protocol/handover"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
-	"abad/internal/text"
+	"abad/internal/testing/apitest"
 	"abad/proof"
 )
 

@@ -9,11 +9,11 @@ import (
 	"time"
 
 	"abad/batch"
-	"abad/internal/access"
-	"abad/internal/agree"
-	"abad/internal/decision"
+	"abad/internal/base/access"
 	"abad/internal/node/attester"
 	"abad/internal/node/mempool"
+	"abad/internal/protocol/agree"
+	"abad/internal/protocol/decision"
 	"abad/internal/server"
 	"abad/topic"
 )

@@ -10,9 +10,9 @@ import (
 
 	"abad/api"
 	"abad/batch"
+	"abad/internal/base/text"
+	"abad/internal/log/topics"
 	"abad/internal/node/mempool"
-	"abad/internal/text"
-	"abad/internal/topics"
 	"abad/topic"
 )
 

@@ -9,7 +9,7 @@ import (
 	"slices"
 	"time"
 
-	"abad/internal/access"
+	"abad/internal/base/access"
 )
 
 // Limits for tests of their boundaries.

@@ -13,7 +13,7 @@ import (
 	"golang.org/x/net/http2"
 	"golang.org/x/net/http2/hpack"
 
-	"abad/internal/access"
+	"abad/internal/base/access"
 	"abad/internal/server"
 )
 

@@ -7,7 +7,7 @@ import (
 	"net/http"
 	"time"
 
-	"abad/internal/fresh"
+	"abad/internal/log/fresh"
 )
 
 // freshTimeout is how long a fresh read may wait. It needs a round trip or two, unless too few nodes answer or the log

@@ -12,9 +12,9 @@ import (
 
 	"abad/api"
 	"abad/batch"
-	"abad/internal/fresh"
+	"abad/internal/log/fresh"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
+	"abad/internal/testing/apitest"
 )
 
 // unsure is a node whose fresh reads do what a test says, and that never has certificates or outcomes.

@@ -8,7 +8,7 @@ import (
 
 	"abad/api"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
+	"abad/internal/testing/apitest"
 )
 
 // Whatever a client posts, it never causes an internal error. The value is in the log exactly if

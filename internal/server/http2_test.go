@@ -20,12 +20,12 @@ import (
 
 	"abad/api"
 	"abad/batch"
-	"abad/internal/access"
-	"abad/internal/access/certtest"
+	"abad/internal/base/access"
 	"abad/internal/page"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
-	"abad/internal/tier"
+	"abad/internal/testing/apitest"
+	"abad/internal/testing/certtest"
+	"abad/internal/testing/tier"
 )
 
 // shared is a connection of HTTP/2.

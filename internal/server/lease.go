@@ -7,8 +7,8 @@ import (
 	"sync/atomic"
 	"time"
 
-	"abad/internal/access"
-	"abad/internal/pace"
+	"abad/internal/base/access"
+	"abad/internal/base/pace"
 )
 
 // leaseCheck is how often a request that only waits is authorized again.

@@ -13,7 +13,7 @@ import (
 
 	"abad/api"
 	"abad/batch"
-	"abad/internal/access"
+	"abad/internal/base/access"
 	"abad/internal/server"
 )
 

@@ -6,7 +6,7 @@ import (
 
 	"github.com/KimMachineGun/automemlimit/memlimit"
 
-	"abad/internal/system"
+	"abad/internal/base/system"
 )
 
 // Limits bound what one client can use. A client is a token or an address. All clients together get

@@ -17,7 +17,7 @@ import (
 
 	"abad/api"
 	"abad/batch"
-	"abad/internal/access"
+	"abad/internal/base/access"
 	"abad/internal/server"
 )
 

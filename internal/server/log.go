@@ -10,9 +10,9 @@ import (
 	"time"
 
 	"abad/api"
-	"abad/internal/logstore"
+	"abad/internal/base/pace"
+	"abad/internal/log/logstore"
 	"abad/internal/node"
-	"abad/internal/pace"
 )
 
 const (

@@ -10,9 +10,9 @@ import (
 
 	"abad/api"
 	"abad/batch"
-	"abad/internal/agree"
-	"abad/internal/logstore"
-	"abad/internal/outcome"
+	"abad/internal/log/logstore"
+	"abad/internal/protocol/agree"
+	"abad/internal/protocol/outcome"
 	"abad/proof"
 	"abad/seal"
 )

@@ -11,8 +11,8 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 
-	"abad/internal/access"
-	"abad/internal/pace"
+	"abad/internal/base/access"
+	"abad/internal/base/pace"
 )
 
 // maxScrapes is how many scrapes can run at once: two Prometheus servers and somebody who looks.

@@ -10,10 +10,10 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"abad/internal/access"
-	"abad/internal/access/certtest"
+	"abad/internal/base/access"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
+	"abad/internal/testing/apitest"
+	"abad/internal/testing/certtest"
 )
 
 // Requests are counted by route and status, and never by anything that a client can choose.

@@ -12,8 +12,8 @@ import (
 	"abad/batch"
 	"abad/internal/node"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
-	"abad/internal/testnet"
+	"abad/internal/testing/apitest"
+	"abad/internal/testing/testnet"
 )
 
 // single returns a real node that is a cluster of its own.

@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"abad/client"
-	"abad/internal/fresh"
-	"abad/internal/server/apitest"
+	"abad/internal/log/fresh"
+	"abad/internal/testing/apitest"
 )
 
 func TestANodeSignsOnlyAFreshHeight(t *testing.T) {

@@ -16,11 +16,11 @@ import (
 
 	"abad/api"
 	"abad/bft"
-	"abad/internal/access"
+	"abad/internal/base/access"
 	"abad/internal/node"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
-	"abad/internal/server/openapitest"
+	"abad/internal/testing/apitest"
+	"abad/internal/testing/openapitest"
 	"abad/topic"
 )
 

@@ -14,7 +14,7 @@ import (
 	"testing"
 
 	"abad/internal/server"
-	"abad/internal/server/openapitest"
+	"abad/internal/testing/openapitest"
 )
 
 const specFile = "openapi.json"

@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"abad/api"
-	"abad/internal/text"
+	"abad/internal/base/text"
 )
 
 // getBackup streams a copy of the store. The copy ends with a digest, so a truncated one is

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"abad/internal/access"
+	"abad/internal/base/access"
 	"abad/internal/page"
 	"abad/internal/server"
 )

@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"abad/internal/server"
-	"abad/internal/server/apitest"
+	"abad/internal/testing/apitest"
 )
 
 // pipes is a listener with in-memory connections. So synctest controls the clock of deadlines and

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"abad/api"
-	"abad/internal/logstore"
+	"abad/internal/log/logstore"
 	"abad/store"
 )
 

@@ -19,7 +19,7 @@ import (
 	"abad/batch"
 	"abad/coin"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
+	"abad/internal/testing/apitest"
 	"abad/ledger"
 	"abad/proof"
 	"abad/store"

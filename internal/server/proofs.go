@@ -9,7 +9,7 @@ import (
 
 	"abad/api"
 	"abad/coin"
-	"abad/internal/logstore"
+	"abad/internal/log/logstore"
 )
 
 func (s *Server) getProof(w *reply, r *http.Request) error {

@@ -16,7 +16,7 @@ import (
 	"abad/client"
 	"abad/coin"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
+	"abad/internal/testing/apitest"
 	"abad/proof"
 	"abad/store"
 )

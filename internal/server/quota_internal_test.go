@@ -5,8 +5,8 @@ import (
 	"testing"
 	"time"
 
-	"abad/internal/access"
-	"abad/internal/pace"
+	"abad/internal/base/access"
+	"abad/internal/base/pace"
 )
 
 func tokenOfBob(i int) string {

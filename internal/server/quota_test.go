@@ -12,7 +12,7 @@ import (
 
 	"abad/internal/node/mempool"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
+	"abad/internal/testing/apitest"
 )
 
 func TestOneTokenLeavesBytesToItsMember(t *testing.T) {

@@ -14,7 +14,7 @@ import (
 	"abad/batch"
 	"abad/bft"
 	"abad/internal/server"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 	"abad/ledger"
 )
 

@@ -3,7 +3,7 @@ package server_test
 import (
 	"testing"
 
-	"abad/internal/server/openapitest"
+	"abad/internal/testing/openapitest"
 )
 
 // corrected has the failures of this test that stay, because they break no program, or what a release said was wrong.

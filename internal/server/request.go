@@ -15,8 +15,8 @@ import (
 	"time"
 
 	"abad/api"
-	"abad/internal/access"
-	"abad/internal/text"
+	"abad/internal/base/access"
+	"abad/internal/base/text"
 )
 
 // exchange is what the server knows of a request.

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"abad/internal/pace"
+	"abad/internal/base/pace"
 )
 
 // timed counts the deadlines that it gets.

@@ -12,8 +12,8 @@ import (
 	"github.com/klauspost/compress/gzhttp"
 
 	"abad/api"
-	"abad/internal/access"
-	"abad/internal/logstore"
+	"abad/internal/base/access"
+	"abad/internal/log/logstore"
 )
 
 // handle answers a request, or returns an error to answer it with.

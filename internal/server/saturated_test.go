@@ -11,10 +11,10 @@ import (
 	"time"
 
 	"abad/batch"
-	"abad/internal/access"
+	"abad/internal/base/access"
 	"abad/internal/node/mempool"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
+	"abad/internal/testing/apitest"
 )
 
 // saturated is a node whose links are full.

@@ -12,9 +12,9 @@ import (
 
 	"abad/api"
 	"abad/batch"
-	"abad/internal/logstore"
-	"abad/internal/pace"
-	"abad/internal/unseal"
+	"abad/internal/base/pace"
+	"abad/internal/log/logstore"
+	"abad/internal/log/unseal"
 	"abad/seal"
 )
 

@@ -18,11 +18,11 @@ import (
 	"abad/batch"
 	"abad/client"
 	"abad/coin"
-	"abad/internal/logstore"
+	"abad/internal/log/logstore"
 	"abad/internal/node"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
-	"abad/internal/tier"
+	"abad/internal/testing/apitest"
+	"abad/internal/testing/tier"
 	"abad/seal"
 )
 

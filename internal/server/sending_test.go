@@ -21,7 +21,7 @@ import (
 	"abad/batch"
 	"abad/coin"
 	"abad/internal/server"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 	"abad/proof"
 	"abad/topic"
 )

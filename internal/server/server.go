@@ -13,7 +13,7 @@ import (
 
 	"golang.org/x/sync/singleflight"
 
-	"abad/internal/pace"
+	"abad/internal/base/pace"
 )
 
 // Deadlines of a connection, or of a stream of HTTP/2, which free what slow or silent clients hold. There is no deadline for

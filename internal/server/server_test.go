@@ -15,7 +15,7 @@ import (
 
 	"abad/internal/node"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
+	"abad/internal/testing/apitest"
 	"abad/ledger"
 )
 

@@ -14,7 +14,7 @@ import (
 	"sync"
 	"time"
 
-	"abad/internal/access"
+	"abad/internal/base/access"
 )
 
 // sessionAge is how long a browser stays logged in: one working day.

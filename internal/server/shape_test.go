@@ -13,9 +13,9 @@ import (
 	"time"
 
 	"abad/api"
-	"abad/internal/access"
+	"abad/internal/base/access"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
+	"abad/internal/testing/apitest"
 )
 
 // Long answers are compressed if the client accepts that, and have the same content.

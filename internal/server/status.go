@@ -11,8 +11,8 @@ import (
 	"strings"
 
 	"abad/api"
-	"abad/internal/fresh"
-	"abad/internal/logstore"
+	"abad/internal/log/fresh"
+	"abad/internal/log/logstore"
 	"abad/internal/node"
 )
 

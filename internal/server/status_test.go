@@ -9,7 +9,7 @@ import (
 
 	"abad/api"
 	"abad/batch"
-	"abad/internal/logstore"
+	"abad/internal/log/logstore"
 	"abad/internal/server"
 	"abad/proof"
 )

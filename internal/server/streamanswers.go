@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"abad/api"
-	"abad/internal/pace"
+	"abad/internal/base/pace"
 )
 
 // promise stands for submitted values, or for a value that has its answer already.

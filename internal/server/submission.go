@@ -8,7 +8,7 @@ import (
 	"unicode/utf8"
 
 	"abad/batch"
-	"abad/internal/text"
+	"abad/internal/base/text"
 )
 
 // jsonSubmission is the JSON form.

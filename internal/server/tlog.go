@@ -12,11 +12,11 @@ import (
 
 	"abad/api"
 	"abad/batch"
-	"abad/internal/c2sp"
-	"abad/internal/logstore"
-	"abad/internal/pace"
-	"abad/internal/tiles"
+	"abad/internal/base/pace"
+	"abad/internal/log/logstore"
 	"abad/internal/transparency"
+	"abad/internal/transparency/c2sp"
+	"abad/internal/transparency/tiles"
 )
 
 // tlogPrefix begins the paths of the transparency log. They need no token: such a log is for strangers, and a request

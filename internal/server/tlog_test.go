@@ -20,15 +20,15 @@ import (
 
 	"abad/batch"
 	"abad/client"
-	"abad/internal/access"
-	"abad/internal/c2sp"
-	"abad/internal/logstore"
+	"abad/internal/base/access"
+	"abad/internal/log/logstore"
 	"abad/internal/node"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
-	"abad/internal/testnet"
-	"abad/internal/tier"
+	"abad/internal/testing/apitest"
+	"abad/internal/testing/testnet"
+	"abad/internal/testing/tier"
 	"abad/internal/transparency"
+	"abad/internal/transparency/c2sp"
 )
 
 // runTlog publishes the log of a node, which reads like that of a follower.

@@ -6,8 +6,8 @@ import (
 	"net/http"
 
 	"abad/api"
-	"abad/internal/access"
-	"abad/internal/text"
+	"abad/internal/base/access"
+	"abad/internal/base/text"
 )
 
 // tokenListsPath needs only the role read, also for POST: a list proves itself.

@@ -14,11 +14,11 @@ import (
 	"abad/api"
 	"abad/bft"
 	"abad/client"
-	"abad/internal/access"
-	"abad/internal/access/certtest"
+	"abad/internal/base/access"
 	"abad/internal/node/mempool"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
+	"abad/internal/testing/apitest"
+	"abad/internal/testing/certtest"
 )
 
 func memberKey(i int) ed25519.PrivateKey {

@@ -16,8 +16,8 @@ import (
 	"unicode"
 
 	"abad/api"
-	"abad/internal/codec"
-	"abad/internal/topics"
+	"abad/internal/base/codec"
+	"abad/internal/log/topics"
 	"abad/topic"
 )
 

@@ -13,13 +13,13 @@ import (
 
 	"abad/api"
 	"abad/bft"
-	"abad/internal/access"
+	"abad/internal/base/access"
+	"abad/internal/log/topics"
 	"abad/internal/node"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
-	"abad/internal/testnet"
-	"abad/internal/tier"
-	"abad/internal/topics"
+	"abad/internal/testing/apitest"
+	"abad/internal/testing/testnet"
+	"abad/internal/testing/tier"
 	"abad/topic"
 )
 

@@ -8,7 +8,7 @@ import (
 	"abad/internal/node/mempool"
 
 	"abad/batch"
-	"abad/internal/logstore"
+	"abad/internal/log/logstore"
 	"abad/internal/server"
 )
 

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"abad/batch"
-	"abad/internal/logstore"
+	"abad/internal/log/logstore"
 	"abad/internal/server"
 )
 

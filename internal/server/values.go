@@ -16,7 +16,7 @@ import (
 
 	"abad/api"
 	"abad/batch"
-	"abad/internal/logstore"
+	"abad/internal/log/logstore"
 	"abad/ledger"
 	"abad/seal"
 	"abad/topic"

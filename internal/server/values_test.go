@@ -17,11 +17,11 @@ import (
 	"abad/batch"
 	"abad/client"
 	"abad/coin/cointest"
-	"abad/internal/agree"
-	"abad/internal/logstore"
+	"abad/internal/log/logstore"
 	"abad/internal/node"
+	"abad/internal/protocol/agree"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
+	"abad/internal/testing/apitest"
 )
 
 const (

@@ -11,7 +11,7 @@ import (
 	"abad/api"
 	"abad/batch"
 	"abad/internal/server"
-	"abad/internal/server/apitest"
+	"abad/internal/testing/apitest"
 )
 
 // Whatever the body is, all complete values are in the log in order, and each has its answer. An

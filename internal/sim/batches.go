@@ -7,8 +7,8 @@ import (
 
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/chain"
-	"abad/internal/replica"
+	"abad/internal/protocol/chain"
+	"abad/internal/protocol/replica"
 	"abad/ledger"
 )
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"abad/bft"
-	"abad/internal/chain"
+	"abad/internal/protocol/chain"
 	"abad/ledger"
 )
 

@@ -3,9 +3,9 @@ package sim
 import (
 	"abad/bft"
 	"abad/coin"
-	"abad/internal/chain"
-	"abad/internal/decision"
-	"abad/internal/replica"
+	"abad/internal/protocol/chain"
+	"abad/internal/protocol/decision"
+	"abad/internal/protocol/replica"
 	"abad/ledger"
 )
 

@@ -6,8 +6,8 @@ import (
 	"abad/aba"
 	"abad/acs"
 	"abad/bft"
-	"abad/internal/decision"
-	"abad/internal/outcome"
+	"abad/internal/protocol/decision"
+	"abad/internal/protocol/outcome"
 	"abad/ledger"
 )
 

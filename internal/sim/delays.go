@@ -5,8 +5,8 @@ import (
 
 	"abad/aba"
 	"abad/bft"
-	"abad/internal/decision"
-	"abad/internal/outcome"
+	"abad/internal/protocol/decision"
+	"abad/internal/protocol/outcome"
 )
 
 // voteDelay is how the adversary keeps a vote open until an upgrade. The era ends without the vote, so any message can wait

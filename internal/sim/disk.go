@@ -5,11 +5,11 @@ import (
 
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/chain"
-	"abad/internal/decision"
-	"abad/internal/handover"
-	"abad/internal/outcome"
-	"abad/internal/replica"
+	"abad/internal/protocol/chain"
+	"abad/internal/protocol/decision"
+	"abad/internal/protocol/handover"
+	"abad/internal/protocol/outcome"
+	"abad/internal/protocol/replica"
 	"abad/ledger"
 )
 

@@ -6,9 +6,9 @@ import (
 	"slices"
 
 	"abad/aba"
-	"abad/internal/decision"
-	"abad/internal/handover"
-	"abad/internal/outcome"
+	"abad/internal/protocol/decision"
+	"abad/internal/protocol/handover"
+	"abad/internal/protocol/outcome"
 )
 
 // Package handover has the rules for votes that are open when rules 2 come. A request to the peers is one step here.

@@ -5,7 +5,7 @@ import (
 
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/replica"
+	"abad/internal/protocol/replica"
 	"abad/ledger"
 )
 

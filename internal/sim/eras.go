@@ -7,7 +7,7 @@ import (
 	"abad/bft"
 	"abad/coin"
 	"abad/coin/cointest"
-	"abad/internal/replica"
+	"abad/internal/protocol/replica"
 	"abad/ledger"
 )
 

@@ -3,7 +3,7 @@ package sim
 import (
 	"testing"
 
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 // A cluster gets other members and a new key again and again, while the adversary does its worst.

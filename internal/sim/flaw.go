@@ -6,7 +6,7 @@ import (
 	"abad/aba"
 	"abad/acs"
 	"abad/bft"
-	"abad/internal/decision"
+	"abad/internal/protocol/decision"
 	"abad/ledger"
 	"abad/rbc"
 )

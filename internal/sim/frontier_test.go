@@ -5,8 +5,8 @@ import (
 	"testing"
 	"time"
 
-	"abad/internal/replica"
-	"abad/internal/tier"
+	"abad/internal/protocol/replica"
+	"abad/internal/testing/tier"
 )
 
 // frontiers returns those of the correct nodes that answer, and for each faulty one what is given.

@@ -5,8 +5,8 @@ import (
 	"io"
 	"testing"
 
-	"abad/internal/chart"
-	"abad/internal/system"
+	"abad/internal/base/chart"
+	"abad/internal/base/system"
 )
 
 var growth = flag.String("growth.png", "", "draw how the cost of a block grows with the number of nodes, as in the documentation")

@@ -2,7 +2,7 @@ package sim
 
 import (
 	"abad/bft"
-	"abad/internal/chain"
+	"abad/internal/protocol/chain"
 	"abad/ledger"
 )
 

@@ -7,8 +7,8 @@ import (
 	"abad/acs"
 	"abad/bft"
 	"abad/coin"
-	"abad/internal/chain"
-	"abad/internal/codec"
+	"abad/internal/base/codec"
+	"abad/internal/protocol/chain"
 	"abad/ledger"
 	"abad/rbc"
 )

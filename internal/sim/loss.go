@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"abad/bft"
-	"abad/internal/replica"
+	"abad/internal/protocol/replica"
 )
 
 // drawLosses makes some nodes lose their disks. They count among the f faulty nodes until

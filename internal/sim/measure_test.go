@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"abad/bft"
-	"abad/internal/replica"
-	"abad/internal/tier"
+	"abad/internal/protocol/replica"
+	"abad/internal/testing/tier"
 	"abad/ledger"
 	"abad/rbc"
 )

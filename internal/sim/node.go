@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"abad/bft"
-	"abad/internal/decision"
-	"abad/internal/outbox"
-	"abad/internal/outcome"
-	"abad/internal/replica"
+	"abad/internal/protocol/decision"
+	"abad/internal/protocol/outbox"
+	"abad/internal/protocol/outcome"
+	"abad/internal/protocol/replica"
 	"abad/ledger"
 )
 

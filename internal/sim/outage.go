@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"abad/bft"
-	"abad/internal/replica"
+	"abad/internal/protocol/replica"
 	"abad/ledger"
 )
 

@@ -4,7 +4,7 @@ import (
 	"errors"
 	"testing"
 
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 // Partitions with all epochs open leave no waits behind, with and without dead nodes.

@@ -6,9 +6,9 @@ import (
 	"abad/batch"
 	"abad/bft"
 	"abad/coin"
-	"abad/internal/agree"
-	"abad/internal/decision"
-	"abad/internal/outcome"
+	"abad/internal/protocol/agree"
+	"abad/internal/protocol/decision"
+	"abad/internal/protocol/outcome"
 	"abad/ledger"
 )
 

@@ -8,10 +8,10 @@ import (
 	"abad/aba"
 	"abad/bft"
 	"abad/coin"
-	"abad/internal/chain"
-	"abad/internal/decision"
-	"abad/internal/handover"
-	"abad/internal/outcome"
+	"abad/internal/protocol/chain"
+	"abad/internal/protocol/decision"
+	"abad/internal/protocol/handover"
+	"abad/internal/protocol/outcome"
 )
 
 // drawQuestions draws the names on which the nodes vote, if they do.

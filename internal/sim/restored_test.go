@@ -5,8 +5,8 @@ import (
 	"slices"
 	"testing"
 
-	"abad/internal/statetest"
-	"abad/internal/tier"
+	"abad/internal/testing/statetest"
+	"abad/internal/testing/tier"
 	"abad/ledger"
 )
 

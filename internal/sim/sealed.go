@@ -5,7 +5,7 @@ import (
 
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/chain"
+	"abad/internal/protocol/chain"
 	"abad/ledger"
 )
 

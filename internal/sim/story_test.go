@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 // traced runs a seed and returns its trace.

@@ -11,8 +11,8 @@ import (
 	"abad/aba"
 	"abad/acs"
 	"abad/bft"
-	"abad/internal/decision"
-	"abad/internal/text"
+	"abad/internal/base/text"
+	"abad/internal/protocol/decision"
 	"abad/ledger"
 	"abad/rbc"
 )

@@ -7,7 +7,7 @@ import (
 	"abad/acs"
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/decision"
+	"abad/internal/protocol/decision"
 	"abad/ledger"
 	"abad/rbc"
 )

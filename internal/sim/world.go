@@ -9,8 +9,8 @@ import (
 	"abad/batch"
 	"abad/bft"
 	"abad/coin"
-	"abad/internal/decision"
-	"abad/internal/replica"
+	"abad/internal/protocol/decision"
+	"abad/internal/protocol/replica"
 	"abad/ledger"
 )
 

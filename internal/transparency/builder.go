@@ -11,9 +11,9 @@ import (
 	"golang.org/x/mod/sumdb/tlog"
 
 	"abad/bft"
-	"abad/internal/pace"
-	"abad/internal/system"
-	"abad/internal/tiles"
+	"abad/internal/base/pace"
+	"abad/internal/base/system"
+	"abad/internal/transparency/tiles"
 )
 
 // reportPause is the time between two log lines about work that takes long, or about the same trouble.

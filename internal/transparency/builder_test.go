@@ -13,11 +13,11 @@ import (
 	"testing"
 	"time"
 
-	"abad/internal/c2sp"
-	"abad/internal/pace"
-	"abad/internal/release"
-	"abad/internal/tier"
-	"abad/internal/tiles"
+	"abad/internal/base/pace"
+	"abad/internal/base/release"
+	"abad/internal/testing/tier"
+	"abad/internal/transparency/c2sp"
+	"abad/internal/transparency/tiles"
 )
 
 // lose removes what is named: files of the follower, or its copy.

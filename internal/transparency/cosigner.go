@@ -13,9 +13,9 @@ import (
 	"golang.org/x/mod/sumdb/note"
 	"golang.org/x/mod/sumdb/tlog"
 
-	"abad/internal/c2sp"
-	"abad/internal/pace"
-	"abad/internal/tiles"
+	"abad/internal/base/pace"
+	"abad/internal/transparency/c2sp"
+	"abad/internal/transparency/tiles"
 )
 
 // cosigner is a witness that trusts only its own tree. It has always cosigned the newest one, so a request can succeed

@@ -15,7 +15,7 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus/testutil"
 
-	"abad/internal/c2sp"
+	"abad/internal/transparency/c2sp"
 )
 
 // ask returns the status of add-checkpoint, with the size after 409. It checks a cosignature.

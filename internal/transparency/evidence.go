@@ -14,8 +14,8 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	"golang.org/x/mod/sumdb/tlog"
 
-	"abad/internal/pace"
-	"abad/internal/system"
+	"abad/internal/base/pace"
+	"abad/internal/base/system"
 )
 
 // maxEvidence is how many false checkpoints of one key are kept. One is enough to accuse its owner, who could fill the disk.

@@ -26,10 +26,10 @@ import (
 
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/c2sp"
-	"abad/internal/system"
-	"abad/internal/text"
-	"abad/internal/tiles"
+	"abad/internal/base/system"
+	"abad/internal/base/text"
+	"abad/internal/transparency/c2sp"
+	"abad/internal/transparency/tiles"
 	"abad/ledger"
 )
 

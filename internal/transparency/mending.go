@@ -7,7 +7,7 @@ import (
 	"sort"
 	"sync"
 
-	"abad/internal/tiles"
+	"abad/internal/transparency/tiles"
 	"abad/ledger"
 )
 

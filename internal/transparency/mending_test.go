@@ -17,9 +17,9 @@ import (
 
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/c2sp"
-	"abad/internal/tier"
-	"abad/internal/tiles"
+	"abad/internal/testing/tier"
+	"abad/internal/transparency/c2sp"
+	"abad/internal/transparency/tiles"
 )
 
 // alone starts one follower, and lets it sign 600 values. It returns the names of its files, and what they have.

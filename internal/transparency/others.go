@@ -18,8 +18,8 @@ import (
 	"golang.org/x/mod/sumdb/note"
 	"golang.org/x/mod/sumdb/tlog"
 
-	"abad/internal/c2sp"
-	"abad/internal/tiles"
+	"abad/internal/transparency/c2sp"
+	"abad/internal/transparency/tiles"
 )
 
 const (

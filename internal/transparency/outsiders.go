@@ -9,8 +9,8 @@ import (
 	"sync"
 	"time"
 
-	"abad/internal/c2sp"
-	"abad/internal/pace"
+	"abad/internal/base/pace"
+	"abad/internal/transparency/c2sp"
 )
 
 // Outsiders are witnesses that are no followers, such as public ones. They have a quota of requests, and many know only one key

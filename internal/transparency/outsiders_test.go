@@ -10,8 +10,8 @@ import (
 	"testing"
 	"time"
 
-	"abad/internal/c2sp"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
+	"abad/internal/transparency/c2sp"
 )
 
 // outsider is a public witness that knows the log keys of some members.

@@ -13,8 +13,8 @@ import (
 	"golang.org/x/mod/sumdb/tlog"
 
 	"abad/bft"
-	"abad/internal/c2sp"
-	"abad/internal/text"
+	"abad/internal/base/text"
+	"abad/internal/transparency/c2sp"
 )
 
 // Members is the group in a policy whose witnesses are the followers of members. Other witnesses check only that

@@ -12,9 +12,9 @@ import (
 
 	"golang.org/x/mod/sumdb/tlog"
 
-	"abad/internal/c2sp"
-	"abad/internal/pace"
-	"abad/internal/tiles"
+	"abad/internal/base/pace"
+	"abad/internal/transparency/c2sp"
+	"abad/internal/transparency/tiles"
 )
 
 // turn is how long tiles are copied from one member before it is the next one's turn. So a slow one holds nobody up.

@@ -15,8 +15,8 @@ import (
 	"golang.org/x/mod/sumdb/note"
 	"golang.org/x/sync/errgroup"
 
-	"abad/internal/c2sp"
-	"abad/internal/pace"
+	"abad/internal/base/pace"
+	"abad/internal/transparency/c2sp"
 )
 
 // publisher collects cosignatures, and writes checkpoints. It writes none that the policy refuses, and none that is smaller

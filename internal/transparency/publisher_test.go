@@ -14,8 +14,8 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus/testutil"
 
-	"abad/internal/c2sp"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
+	"abad/internal/transparency/c2sp"
 )
 
 const all = "m0 m1 m2 m3"

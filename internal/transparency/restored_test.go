@@ -13,10 +13,10 @@ import (
 	"testing/synctest"
 	"time"
 
-	"abad/internal/c2sp"
-	"abad/internal/statetest"
-	"abad/internal/tier"
-	"abad/internal/tiles"
+	"abad/internal/testing/statetest"
+	"abad/internal/testing/tier"
+	"abad/internal/transparency/c2sp"
+	"abad/internal/transparency/tiles"
 )
 
 // A follower runs twice, with the same keys. One of the two is stopped again and again, also before it has signed what

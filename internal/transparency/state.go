@@ -15,10 +15,10 @@ import (
 	"unicode"
 
 	"abad/bft"
-	"abad/internal/c2sp"
-	"abad/internal/release"
-	"abad/internal/system"
-	"abad/internal/text"
+	"abad/internal/base/release"
+	"abad/internal/base/system"
+	"abad/internal/base/text"
+	"abad/internal/transparency/c2sp"
 	"abad/ledger"
 )
 

@@ -25,9 +25,9 @@ import (
 
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/c2sp"
-	"abad/internal/pace"
-	"abad/internal/tiles"
+	"abad/internal/base/pace"
+	"abad/internal/transparency/c2sp"
+	"abad/internal/transparency/tiles"
 	"abad/ledger"
 )
 

@@ -1,4 +1,4 @@
-// Calls the installed package for the shared cases: internal/clientcases/README.md.
+// Calls the installed package for the shared cases: test/clients/README.md.
 
 import { Buffer } from "node:buffer";
 import process from "node:process";

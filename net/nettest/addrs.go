@@ -4,7 +4,7 @@ package nettest
 import (
 	"testing"
 
-	"abad/internal/freeport"
+	"abad/internal/base/freeport"
 )
 
 // FreePorts reserves n consecutive ports that are free for UDP and TCP, until the test

@@ -1,4 +1,4 @@
-"""Lets the shared cases call the library: see internal/clientcases/README.md."""
+"""Lets the shared cases call the library: see test/clients/README.md."""
 
 import base64
 import json

@@ -1,8 +1,8 @@
-// Lanes writes the assembly of package internal/lanes: the compression function of SHA-256 (FIPS 180-4, section 6.2.2)
+// Lanes writes the assembly of package internal/base/lanes: the compression function of SHA-256 (FIPS 180-4, section 6.2.2)
 // for 16 messages at once with AVX-512, and for 8 with AVX2. A register holds the same word of all messages, so the
 // rounds are those of the standard.
 //
-// This is a module of its own, so that users of abad do not download avo. Run go generate ./internal/lanes.
+// This is a module of its own, so that users of abad do not download avo. Run go generate ./internal/base/lanes.
 package main
 
 //lint:file-ignore ST1001 instructions should read as they do in assembly

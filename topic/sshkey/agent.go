@@ -17,7 +17,7 @@ import (
 	"golang.org/x/crypto/ssh"
 	"golang.org/x/crypto/ssh/agent"
 
-	"abad/internal/pace"
+	"abad/internal/base/pace"
 	"abad/topic"
 )
 

@@ -12,7 +12,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 // The queue of OpenSSH's agent has 128 places.

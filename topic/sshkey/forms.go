@@ -19,7 +19,7 @@ import (
 
 	"golang.org/x/crypto/ssh"
 
-	"abad/internal/text"
+	"abad/internal/base/text"
 	"abad/topic"
 )
 

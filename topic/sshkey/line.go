@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"abad/internal/text"
+	"abad/internal/base/text"
 	"abad/topic"
 )
 

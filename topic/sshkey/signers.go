@@ -3,7 +3,7 @@ package sshkey
 import (
 	"errors"
 
-	"abad/internal/text"
+	"abad/internal/base/text"
 	"abad/topic"
 )
 

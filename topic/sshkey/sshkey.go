@@ -22,8 +22,8 @@ import (
 
 	"golang.org/x/crypto/ssh"
 
-	"abad/internal/system"
-	"abad/internal/text"
+	"abad/internal/base/system"
+	"abad/internal/base/text"
 	"abad/topic"
 )
 

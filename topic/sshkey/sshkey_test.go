@@ -14,7 +14,7 @@ import (
 	"testing"
 	"unicode/utf16"
 
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 	"abad/topic"
 )
 

@@ -7,10 +7,10 @@ import (
 	"time"
 
 	"abad/coin"
-	"abad/internal/attest"
-	"abad/internal/codec"
-	"abad/internal/decision"
+	"abad/internal/base/codec"
 	"abad/internal/node/head"
+	"abad/internal/protocol/attest"
+	"abad/internal/protocol/decision"
 )
 
 // Attestation is what a node knows about a topic.

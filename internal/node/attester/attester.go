@@ -13,14 +13,14 @@ import (
 
 	"abad/bft"
 	"abad/coin"
-	"abad/internal/attest"
+	"abad/internal/base/pace"
+	"abad/internal/base/retry"
 	"abad/internal/node/head"
 	"abad/internal/node/peers"
 	"abad/internal/node/rollback"
 	"abad/internal/node/signer"
 	"abad/internal/node/spelling"
-	"abad/internal/pace"
-	"abad/internal/retry"
+	"abad/internal/protocol/attest"
 	"abad/store"
 )
 

@@ -11,10 +11,10 @@ import (
 	"abad/internal/node/peers"
 	"abad/internal/node/rollback"
 	"abad/internal/node/signer"
-	"abad/internal/replica"
-	"abad/internal/testnet"
+	"abad/internal/protocol/replica"
+	"abad/internal/testing/testnet"
 
-	"abad/internal/attest"
+	"abad/internal/protocol/attest"
 )
 
 // Whoever waits for many topics does not keep the node from asking for the next one.

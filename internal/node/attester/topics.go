@@ -11,9 +11,9 @@ import (
 	"strings"
 	"sync"
 
-	"abad/internal/attest"
-	"abad/internal/codec"
-	"abad/internal/logstore"
+	"abad/internal/base/codec"
+	"abad/internal/log/logstore"
+	"abad/internal/protocol/attest"
 	"abad/store"
 )
 

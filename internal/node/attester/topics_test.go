@@ -5,9 +5,9 @@ import (
 	"math/rand/v2"
 	"testing"
 
-	"abad/internal/attest"
-	"abad/internal/codec"
-	"abad/internal/statetest"
+	"abad/internal/base/codec"
+	"abad/internal/protocol/attest"
+	"abad/internal/testing/statetest"
 	"abad/store"
 )
 

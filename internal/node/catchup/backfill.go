@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"time"
 
-	"abad/internal/logstore"
-	"abad/internal/pace"
+	"abad/internal/base/pace"
+	"abad/internal/log/logstore"
 	"abad/ledger"
 	"abad/store"
 )

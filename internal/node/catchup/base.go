@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"slices"
 
-	"abad/internal/logstore"
-	"abad/internal/logsync"
+	"abad/internal/log/logstore"
+	"abad/internal/log/logsync"
 	"abad/ledger"
 	"abad/store"
 )

@@ -25,13 +25,13 @@ import (
 
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/logstore"
-	"abad/internal/logsync"
+	"abad/internal/base/pace"
+	"abad/internal/log/logstore"
+	"abad/internal/log/logsync"
 	"abad/internal/node/head"
 	"abad/internal/node/peers"
 	"abad/internal/node/signer"
-	"abad/internal/pace"
-	"abad/internal/wire"
+	"abad/internal/node/wire"
 	"abad/ledger"
 	"abad/store"
 )

@@ -8,15 +8,15 @@ import (
 	"testing/synctest"
 	"time"
 
-	"abad/internal/logstore"
+	"abad/internal/log/logstore"
 	"abad/internal/node/head"
 	"abad/internal/node/peers"
-	"abad/internal/replica"
+	"abad/internal/protocol/replica"
 
 	"abad/batch"
 	"abad/bft"
 	"abad/internal/node/mempool"
-	"abad/internal/testnet"
+	"abad/internal/testing/testnet"
 	"abad/ledger"
 	"abad/net"
 	"abad/store"

@@ -10,7 +10,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"abad/bft"
-	"abad/internal/logsync"
+	"abad/internal/log/logsync"
 	"abad/internal/node/peers"
 	"abad/ledger"
 )

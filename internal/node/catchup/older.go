@@ -9,11 +9,11 @@ import (
 	"time"
 
 	"abad/bft"
-	"abad/internal/chain"
-	"abad/internal/logstore"
-	"abad/internal/logsync"
+	"abad/internal/log/logstore"
+	"abad/internal/log/logsync"
+	"abad/internal/log/repair"
 	"abad/internal/node/peers"
-	"abad/internal/repair"
+	"abad/internal/protocol/chain"
 	"abad/ledger"
 	"abad/store"
 )

@@ -9,11 +9,11 @@ import (
 
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/logstore"
-	"abad/internal/logsync"
+	"abad/internal/log/logstore"
+	"abad/internal/log/logsync"
+	"abad/internal/log/repair"
 	"abad/internal/node/peers"
-	"abad/internal/repair"
-	"abad/internal/wire"
+	"abad/internal/node/wire"
 	"abad/store"
 )
 

@@ -13,9 +13,9 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"abad/bft"
-	"abad/internal/logstore"
-	"abad/internal/logsync"
-	"abad/internal/pace"
+	"abad/internal/base/pace"
+	"abad/internal/log/logstore"
+	"abad/internal/log/logsync"
 	"abad/ledger"
 	"abad/store"
 )

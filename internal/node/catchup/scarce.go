@@ -7,10 +7,10 @@ import (
 	"fmt"
 
 	"abad/bft"
-	"abad/internal/logstore"
-	"abad/internal/logsync"
+	"abad/internal/base/pace"
+	"abad/internal/log/logstore"
+	"abad/internal/log/logsync"
 	"abad/internal/node/peers"
-	"abad/internal/pace"
 	"abad/ledger"
 )
 

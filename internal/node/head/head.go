@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"abad/bft"
-	"abad/internal/pace"
-	"abad/internal/replica"
+	"abad/internal/base/pace"
+	"abad/internal/protocol/replica"
 	"abad/net"
 )
 

@@ -10,8 +10,8 @@ import (
 
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/codec"
-	"abad/internal/logstore"
+	"abad/internal/base/codec"
+	"abad/internal/log/logstore"
 	"abad/ledger"
 	"abad/store"
 )

@@ -12,10 +12,10 @@ import (
 
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/agree"
+	"abad/internal/base/pace"
 	"abad/internal/node/head"
-	"abad/internal/outcome"
-	"abad/internal/pace"
+	"abad/internal/protocol/agree"
+	"abad/internal/protocol/outcome"
 	"abad/ledger"
 	"abad/seal"
 	"abad/topic"

@@ -7,12 +7,12 @@ import (
 	"testing/synctest"
 	"time"
 
-	"abad/internal/testnet"
+	"abad/internal/testing/testnet"
 
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/decision"
-	"abad/internal/outcome"
+	"abad/internal/protocol/decision"
+	"abad/internal/protocol/outcome"
 )
 
 // A batch that no epoch takes is packed after a while, even if epochs keep opening.

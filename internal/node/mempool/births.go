@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"abad/batch"
-	"abad/internal/replica"
+	"abad/internal/protocol/replica"
 	"abad/ledger"
 )
 

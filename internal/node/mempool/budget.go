@@ -11,7 +11,7 @@ import (
 
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/pace"
+	"abad/internal/base/pace"
 	"abad/topic"
 )
 

@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"abad/bft"
-	"abad/internal/codec"
+	"abad/internal/base/codec"
 	"abad/internal/node/peers"
-	"abad/internal/testnet"
+	"abad/internal/testing/testnet"
 	"abad/ledger"
 )
 

@@ -7,8 +7,8 @@ import (
 
 	"abad/batch"
 	"abad/bft"
+	"abad/internal/base/pace"
 	"abad/internal/node/peers"
-	"abad/internal/pace"
 	"abad/ledger"
 )
 

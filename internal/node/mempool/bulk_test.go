@@ -12,9 +12,9 @@ import (
 
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/codec"
+	"abad/internal/base/codec"
 	"abad/internal/node/peers"
-	"abad/internal/testnet"
+	"abad/internal/testing/testnet"
 	"abad/ledger"
 	"abad/net"
 )

@@ -8,8 +8,8 @@ import (
 
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/pace"
-	"abad/internal/replica"
+	"abad/internal/base/pace"
+	"abad/internal/protocol/replica"
 	"abad/ledger"
 )
 

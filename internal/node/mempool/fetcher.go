@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"abad/bft"
-	"abad/internal/pace"
+	"abad/internal/base/pace"
 	"abad/ledger"
 	"abad/net"
 )

@@ -15,9 +15,9 @@ import (
 
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/pace"
-	"abad/internal/testnet"
-	"abad/internal/wire"
+	"abad/internal/base/pace"
+	"abad/internal/node/wire"
+	"abad/internal/testing/testnet"
 	"abad/ledger"
 	"abad/net"
 )

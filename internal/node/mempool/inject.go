@@ -6,7 +6,7 @@ import (
 
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/pace"
+	"abad/internal/base/pace"
 )
 
 // The node's tests use these to put a pool where only a faulty member could.

@@ -11,10 +11,10 @@ import (
 
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/chain"
-	"abad/internal/logsync"
-	"abad/internal/pace"
-	"abad/internal/replica"
+	"abad/internal/base/pace"
+	"abad/internal/log/logsync"
+	"abad/internal/protocol/chain"
+	"abad/internal/protocol/replica"
 	"abad/ledger"
 	"abad/store"
 )

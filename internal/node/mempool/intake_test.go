@@ -13,8 +13,8 @@ import (
 
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/agree"
-	"abad/internal/testnet"
+	"abad/internal/protocol/agree"
+	"abad/internal/testing/testnet"
 	"abad/ledger"
 	"abad/store"
 )

@@ -8,10 +8,10 @@ import (
 
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/logsync"
+	"abad/internal/base/pace"
+	"abad/internal/log/logsync"
 	"abad/internal/node/head"
-	"abad/internal/pace"
-	"abad/internal/replica"
+	"abad/internal/protocol/replica"
 	"abad/ledger"
 )
 

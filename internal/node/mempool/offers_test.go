@@ -7,12 +7,12 @@ import (
 	"testing"
 	"time"
 
-	"abad/internal/testnet"
+	"abad/internal/testing/testnet"
 
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/replica"
-	"abad/internal/wire"
+	"abad/internal/node/wire"
+	"abad/internal/protocol/replica"
 	"abad/ledger"
 	"abad/store"
 )

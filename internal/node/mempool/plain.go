@@ -4,8 +4,8 @@ import (
 	"sync"
 
 	"abad/bft"
-	"abad/internal/logstore"
-	"abad/internal/outcome"
+	"abad/internal/log/logstore"
+	"abad/internal/protocol/outcome"
 	"abad/seal"
 	"abad/topic"
 )

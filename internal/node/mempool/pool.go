@@ -27,7 +27,7 @@ import (
 
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/logstore"
+	"abad/internal/log/logstore"
 	"abad/internal/node/head"
 	"abad/internal/node/peers"
 	"abad/ledger"

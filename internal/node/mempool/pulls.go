@@ -7,9 +7,9 @@ import (
 
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/logstore"
+	"abad/internal/base/pace"
+	"abad/internal/log/logstore"
 	"abad/internal/node/peers"
-	"abad/internal/pace"
 	"abad/net"
 	"abad/store"
 )

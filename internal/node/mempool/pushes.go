@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"abad/bft"
-	"abad/internal/pace"
+	"abad/internal/base/pace"
 	"abad/net"
 )
 

@@ -8,11 +8,11 @@ import (
 	"time"
 
 	"abad/batch"
-	"abad/internal/chain"
-	"abad/internal/logstore"
+	"abad/internal/base/pace"
+	"abad/internal/log/logstore"
 	"abad/internal/node/head"
-	"abad/internal/pace"
-	"abad/internal/replica"
+	"abad/internal/protocol/chain"
+	"abad/internal/protocol/replica"
 	"abad/ledger"
 	"abad/store"
 )

@@ -6,13 +6,13 @@ import (
 	"testing"
 	"time"
 
-	"abad/internal/testnet"
+	"abad/internal/testing/testnet"
 
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/chain"
 	"abad/internal/node/head"
-	"abad/internal/replica"
+	"abad/internal/protocol/chain"
+	"abad/internal/protocol/replica"
 	"abad/ledger"
 )
 

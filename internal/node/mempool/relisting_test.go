@@ -10,7 +10,7 @@ import (
 
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/testnet"
+	"abad/internal/testing/testnet"
 	"abad/ledger"
 )
 

@@ -6,9 +6,9 @@ import (
 
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/logstore"
-	"abad/internal/outcome"
-	"abad/internal/pace"
+	"abad/internal/base/pace"
+	"abad/internal/log/logstore"
+	"abad/internal/protocol/outcome"
 	"abad/ledger"
 )
 

@@ -6,9 +6,9 @@ import (
 	"slices"
 
 	"abad/batch"
-	"abad/internal/logstore"
+	"abad/internal/base/pace"
+	"abad/internal/log/logstore"
 	"abad/internal/node/head"
-	"abad/internal/pace"
 	"abad/seal"
 )
 

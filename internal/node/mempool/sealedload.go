@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"abad/batch"
-	"abad/internal/pace"
+	"abad/internal/base/pace"
 	"abad/ledger"
 	"abad/seal"
 )

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"abad/internal/replica"
+	"abad/internal/protocol/replica"
 )
 
 // share keeps a flood at this node from pushing the ids that others have accepted out of the log's memory. Each node sends

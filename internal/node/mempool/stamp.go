@@ -5,7 +5,7 @@ import (
 	"encoding/binary"
 	"sync/atomic"
 
-	"abad/internal/logstore"
+	"abad/internal/log/logstore"
 	"abad/store"
 )
 

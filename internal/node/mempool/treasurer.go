@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"abad/bft"
+	"abad/internal/base/pace"
+	"abad/internal/base/retry"
 	"abad/internal/node/peers"
-	"abad/internal/pace"
-	"abad/internal/replica"
-	"abad/internal/retry"
+	"abad/internal/protocol/replica"
 	"abad/ledger"
 )
 

@@ -9,8 +9,8 @@ import (
 	"slices"
 	"time"
 
+	"abad/internal/base/pace"
 	"abad/internal/node/peers"
-	"abad/internal/pace"
 )
 
 // A value that the node has taken is sent even if its client gives up. If values waited long for the links, all clients would give

@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"abad/bft"
+	"abad/internal/base/pace"
 	"abad/internal/node/head"
-	"abad/internal/pace"
-	"abad/internal/testnet"
+	"abad/internal/testing/testnet"
 	"abad/ledger"
 	"abad/net"
 )

@@ -6,8 +6,8 @@ import (
 	"log/slog"
 	"time"
 
-	"abad/internal/codec"
-	"abad/internal/logstore"
+	"abad/internal/base/codec"
+	"abad/internal/log/logstore"
 	"abad/internal/node/outcomes"
 	"abad/internal/node/rollback"
 	"abad/ledger"

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"abad/bft"
-	"abad/internal/logstore"
+	"abad/internal/log/logstore"
 	"abad/internal/node/rollback"
 	"abad/ledger"
 	"abad/store"

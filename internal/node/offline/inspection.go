@@ -12,12 +12,12 @@ import (
 	"strings"
 
 	"abad/bft"
-	"abad/internal/beacons"
-	"abad/internal/logstore"
+	"abad/internal/log/beacons"
+	"abad/internal/log/logstore"
+	"abad/internal/log/repair"
 	"abad/internal/node/outcomes"
 	"abad/internal/node/rollback"
 	"abad/internal/node/transfer"
-	"abad/internal/repair"
 	"abad/ledger"
 	"abad/store"
 )

@@ -10,11 +10,11 @@ import (
 	"time"
 
 	"abad/bft"
-	"abad/internal/codec"
+	"abad/internal/base/codec"
+	"abad/internal/base/pace"
 	"abad/internal/node/head"
 	"abad/internal/node/peers"
-	"abad/internal/pace"
-	"abad/internal/wire"
+	"abad/internal/node/wire"
 	"abad/net"
 )
 

@@ -8,11 +8,11 @@ import (
 	"time"
 
 	"abad/bft"
-	"abad/internal/decision"
-	"abad/internal/logstore"
+	"abad/internal/base/pace"
+	"abad/internal/log/logstore"
 	"abad/internal/node/peers"
-	"abad/internal/pace"
-	"abad/internal/replica"
+	"abad/internal/protocol/decision"
+	"abad/internal/protocol/replica"
 	"abad/store"
 )
 

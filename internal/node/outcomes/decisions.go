@@ -6,10 +6,10 @@ import (
 	"fmt"
 	"slices"
 
-	"abad/internal/decision"
+	"abad/internal/base/pace"
 	"abad/internal/node/head"
-	"abad/internal/outcome"
-	"abad/internal/pace"
+	"abad/internal/protocol/decision"
+	"abad/internal/protocol/outcome"
 )
 
 // Vote casts this node's vote on a name. When it returns, the vote is durable. A new node first

@@ -7,12 +7,12 @@ import (
 
 	"abad/aba"
 	"abad/bft"
-	"abad/internal/decision"
-	"abad/internal/handover"
+	"abad/internal/base/text"
 	"abad/internal/node/peers"
 	"abad/internal/node/spelling"
-	"abad/internal/outcome"
-	"abad/internal/text"
+	"abad/internal/protocol/decision"
+	"abad/internal/protocol/handover"
+	"abad/internal/protocol/outcome"
 )
 
 // Before protocol version 2 the log has no outcomes. These files have what a cluster needs that runs version 0 or 1

@@ -7,12 +7,12 @@ import (
 	"slices"
 
 	"abad/coin"
-	"abad/internal/agree"
-	"abad/internal/codec"
-	"abad/internal/logstore"
-	"abad/internal/outcome"
-	"abad/internal/pace"
-	"abad/internal/retry"
+	"abad/internal/base/codec"
+	"abad/internal/base/pace"
+	"abad/internal/base/retry"
+	"abad/internal/log/logstore"
+	"abad/internal/protocol/agree"
+	"abad/internal/protocol/outcome"
 	"abad/store"
 )
 

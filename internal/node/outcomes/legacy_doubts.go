@@ -10,11 +10,11 @@ import (
 	"time"
 
 	"abad/bft"
-	"abad/internal/decision"
-	"abad/internal/handover"
+	"abad/internal/base/pace"
 	"abad/internal/node/peers"
-	"abad/internal/outcome"
-	"abad/internal/pace"
+	"abad/internal/protocol/decision"
+	"abad/internal/protocol/handover"
+	"abad/internal/protocol/outcome"
 )
 
 // Package handover has the rules for votes that were open when an era with rules 0 or 1 ended. Here the node asks its

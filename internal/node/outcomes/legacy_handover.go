@@ -10,15 +10,15 @@ import (
 	"sync/atomic"
 	"time"
 
-	"abad/internal/agree"
-	"abad/internal/codec"
-	"abad/internal/decision"
-	"abad/internal/handover"
-	"abad/internal/logstore"
+	"abad/internal/base/codec"
+	"abad/internal/base/pace"
+	"abad/internal/log/logstore"
 	"abad/internal/node/head"
 	"abad/internal/node/peers"
-	"abad/internal/outcome"
-	"abad/internal/pace"
+	"abad/internal/protocol/agree"
+	"abad/internal/protocol/decision"
+	"abad/internal/protocol/handover"
+	"abad/internal/protocol/outcome"
 	"abad/ledger"
 )
 

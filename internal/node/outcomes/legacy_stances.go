@@ -3,11 +3,11 @@ package outcomes
 import (
 	"abad/aba"
 	"abad/coin"
-	"abad/internal/codec"
-	"abad/internal/decision"
-	"abad/internal/handover"
-	"abad/internal/logstore"
-	"abad/internal/outcome"
+	"abad/internal/base/codec"
+	"abad/internal/log/logstore"
+	"abad/internal/protocol/decision"
+	"abad/internal/protocol/handover"
+	"abad/internal/protocol/outcome"
 	"abad/store"
 )
 

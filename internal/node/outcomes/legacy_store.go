@@ -6,10 +6,10 @@ import (
 	"strings"
 
 	"abad/bft"
-	"abad/internal/agree"
-	"abad/internal/codec"
-	"abad/internal/decision"
-	"abad/internal/logstore"
+	"abad/internal/base/codec"
+	"abad/internal/log/logstore"
+	"abad/internal/protocol/agree"
+	"abad/internal/protocol/decision"
 	"abad/store"
 )
 

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"time"
 
-	"abad/internal/codec"
-	"abad/internal/decision"
-	"abad/internal/logstore"
+	"abad/internal/base/codec"
+	"abad/internal/log/logstore"
+	"abad/internal/protocol/decision"
 	"abad/store"
 )
 

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"testing"
 
-	"abad/internal/codec"
-	"abad/internal/decision"
-	"abad/internal/testnet"
+	"abad/internal/base/codec"
+	"abad/internal/protocol/decision"
+	"abad/internal/testing/testnet"
 	"abad/store"
 )
 

@@ -5,13 +5,13 @@ import (
 	"errors"
 
 	"abad/coin"
-	"abad/internal/agree"
-	"abad/internal/codec"
-	"abad/internal/decision"
-	"abad/internal/logstore"
+	"abad/internal/base/codec"
+	"abad/internal/log/logstore"
 	"abad/internal/node/peers"
 	"abad/internal/node/spelling"
-	"abad/internal/outcome"
+	"abad/internal/protocol/agree"
+	"abad/internal/protocol/decision"
+	"abad/internal/protocol/outcome"
 	"abad/ledger"
 	"abad/store"
 )

@@ -9,10 +9,10 @@ import (
 	"abad/batch"
 	"abad/bft"
 	"abad/coin"
-	"abad/internal/agree"
-	"abad/internal/decision"
-	"abad/internal/outcome"
-	"abad/internal/pace"
+	"abad/internal/base/pace"
+	"abad/internal/protocol/agree"
+	"abad/internal/protocol/decision"
+	"abad/internal/protocol/outcome"
 )
 
 // underWayTrips is for how many round trips a record is held back if a peer has submitted it. It would miss that block,

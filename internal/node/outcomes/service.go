@@ -22,14 +22,14 @@ import (
 	"abad/batch"
 	"abad/bft"
 	"abad/coin"
-	"abad/internal/agree"
-	"abad/internal/decision"
-	"abad/internal/logstore"
+	"abad/internal/log/logstore"
 	"abad/internal/node/head"
 	"abad/internal/node/mempool"
 	"abad/internal/node/peers"
 	"abad/internal/node/signer"
-	"abad/internal/replica"
+	"abad/internal/protocol/agree"
+	"abad/internal/protocol/decision"
+	"abad/internal/protocol/replica"
 	"abad/store"
 )
 

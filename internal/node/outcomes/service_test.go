@@ -6,13 +6,13 @@ import (
 	"time"
 
 	"abad/bft"
-	"abad/internal/decision"
-	"abad/internal/logstore"
+	"abad/internal/log/logstore"
 	"abad/internal/node/head"
 	"abad/internal/node/peers"
-	"abad/internal/outcome"
-	"abad/internal/replica"
-	"abad/internal/testnet"
+	"abad/internal/protocol/decision"
+	"abad/internal/protocol/outcome"
+	"abad/internal/protocol/replica"
+	"abad/internal/testing/testnet"
 	"abad/ledger"
 )
 

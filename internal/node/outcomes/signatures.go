@@ -9,14 +9,14 @@ import (
 
 	"abad/bft"
 	"abad/coin"
-	"abad/internal/agree"
-	"abad/internal/decision"
-	"abad/internal/logstore"
+	"abad/internal/base/pace"
+	"abad/internal/base/retry"
+	"abad/internal/log/logstore"
 	"abad/internal/node/peers"
 	"abad/internal/node/signer"
-	"abad/internal/outcome"
-	"abad/internal/pace"
-	"abad/internal/retry"
+	"abad/internal/protocol/agree"
+	"abad/internal/protocol/decision"
+	"abad/internal/protocol/outcome"
 	"abad/store"
 )
 

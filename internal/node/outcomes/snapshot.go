@@ -5,10 +5,10 @@ import (
 	"errors"
 	"strings"
 
-	"abad/internal/agree"
-	"abad/internal/codec"
-	"abad/internal/decision"
+	"abad/internal/base/codec"
 	"abad/internal/node/transfer"
+	"abad/internal/protocol/agree"
+	"abad/internal/protocol/decision"
 	"abad/store"
 )
 

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
-	"abad/internal/codec"
-	"abad/internal/logstore"
+	"abad/internal/base/codec"
+	"abad/internal/log/logstore"
 	"abad/ledger"
 	"abad/store"
 )

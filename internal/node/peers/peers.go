@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"abad/bft"
-	"abad/internal/retry"
+	"abad/internal/base/retry"
 	"abad/net"
 )
 

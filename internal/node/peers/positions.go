@@ -6,7 +6,7 @@ import (
 	"sync/atomic"
 
 	"abad/bft"
-	"abad/internal/pace"
+	"abad/internal/base/pace"
 	"abad/net"
 )
 

@@ -10,8 +10,8 @@ import (
 
 	"abad/api"
 	"abad/bft"
-	"abad/internal/health"
-	"abad/internal/names"
+	"abad/internal/base/names"
+	"abad/internal/log/health"
 )
 
 const (

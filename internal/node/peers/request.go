@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"abad/bft"
-	"abad/internal/codec"
-	"abad/internal/replica"
+	"abad/internal/base/codec"
+	"abad/internal/protocol/replica"
 	"abad/net"
 	"abad/store"
 )

@@ -20,11 +20,11 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"abad/bft"
+	"abad/internal/base/pace"
+	"abad/internal/base/retry"
 	"abad/internal/node/head"
 	"abad/internal/node/peers"
-	"abad/internal/pace"
-	"abad/internal/replica"
-	"abad/internal/retry"
+	"abad/internal/protocol/replica"
 	"abad/store"
 )
 

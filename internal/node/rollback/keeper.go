@@ -8,11 +8,11 @@ import (
 	"time"
 
 	"abad/bft"
-	"abad/internal/codec"
-	"abad/internal/logstore"
+	"abad/internal/base/codec"
+	"abad/internal/base/pace"
+	"abad/internal/log/logstore"
 	"abad/internal/node/peers"
-	"abad/internal/pace"
-	"abad/internal/wire"
+	"abad/internal/node/wire"
 	"abad/store"
 )
 

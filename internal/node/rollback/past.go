@@ -4,9 +4,9 @@ import (
 	"errors"
 
 	"abad/bft"
-	"abad/internal/codec"
-	"abad/internal/logstore"
-	"abad/internal/replica"
+	"abad/internal/base/codec"
+	"abad/internal/log/logstore"
+	"abad/internal/protocol/replica"
 	"abad/store"
 )
 

@@ -9,9 +9,9 @@ import (
 	"slices"
 	"sync/atomic"
 
-	"abad/internal/codec"
-	"abad/internal/logstore"
-	"abad/internal/wire"
+	"abad/internal/base/codec"
+	"abad/internal/log/logstore"
+	"abad/internal/node/wire"
 	"abad/store"
 )
 

@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"testing"
 
-	"abad/internal/testnet"
+	"abad/internal/testing/testnet"
 
 	"abad/bft"
 	"abad/internal/node/peers"

@@ -13,10 +13,10 @@ import (
 
 	"abad/bft"
 	"abad/coin"
-	"abad/internal/beacons"
-	"abad/internal/logstore"
+	"abad/internal/base/pace"
+	"abad/internal/log/beacons"
+	"abad/internal/log/logstore"
 	"abad/internal/node/peers"
-	"abad/internal/pace"
 )
 
 // If every node signed, combined and verified every beacon, that would cost a fifth of a small block. So the nodes form a line, by

@@ -10,10 +10,10 @@ import (
 	"time"
 
 	"abad/bft"
-	"abad/internal/logstore"
+	"abad/internal/base/pace"
+	"abad/internal/base/retry"
+	"abad/internal/log/logstore"
 	"abad/internal/node/head"
-	"abad/internal/pace"
-	"abad/internal/retry"
 	"abad/ledger"
 	"abad/net"
 	"abad/store"

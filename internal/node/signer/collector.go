@@ -5,7 +5,7 @@ import (
 
 	"abad/bft"
 	"abad/coin"
-	"abad/internal/chain"
+	"abad/internal/protocol/chain"
 )
 
 // Collector collects the nodes' shares on some messages, until f+1 good ones give the signatures.

@@ -9,10 +9,10 @@ import (
 
 	"abad/bft"
 	"abad/coin"
-	"abad/internal/beacons"
-	"abad/internal/logstore"
+	"abad/internal/base/pace"
+	"abad/internal/log/beacons"
+	"abad/internal/log/logstore"
 	"abad/internal/node/peers"
-	"abad/internal/pace"
 )
 
 // Earlier releases make a beacon only with a certificate. Before they delete their share of a key, they sign the beacons of its

@@ -15,10 +15,10 @@ import (
 
 	"abad/bft"
 	"abad/coin"
-	"abad/internal/logstore"
+	"abad/internal/base/pace"
+	"abad/internal/log/logstore"
 	"abad/internal/node/head"
 	"abad/internal/node/peers"
-	"abad/internal/pace"
 	"abad/ledger"
 	"abad/store"
 )

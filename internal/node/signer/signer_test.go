@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"abad/bft"
-	"abad/internal/testnet"
+	"abad/internal/testing/testnet"
 )
 
 // Node 1 signs with another key. It is found out once, and the next good share completes the signature.

@@ -4,8 +4,8 @@
 package spelling
 
 import (
-	"abad/internal/decision"
-	"abad/internal/text"
+	"abad/internal/base/text"
+	"abad/internal/protocol/decision"
 )
 
 // Check returns [decision.ErrName] unless a request can have this name.

@@ -7,11 +7,11 @@ import (
 	"fmt"
 	"slices"
 
-	"abad/internal/codec"
-	"abad/internal/logstore"
+	"abad/internal/base/codec"
+	"abad/internal/log/logstore"
+	"abad/internal/log/repair"
 	"abad/internal/node/catchup"
 	"abad/internal/node/rollback"
-	"abad/internal/repair"
 	"abad/ledger"
 	"abad/store"
 )

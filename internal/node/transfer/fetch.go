@@ -11,11 +11,11 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"abad/bft"
+	"abad/internal/base/pace"
+	"abad/internal/base/retry"
+	"abad/internal/log/repair"
 	"abad/internal/node/peers"
-	"abad/internal/pace"
-	"abad/internal/repair"
-	"abad/internal/replica"
-	"abad/internal/retry"
+	"abad/internal/protocol/replica"
 	"abad/net"
 )
 

@@ -7,7 +7,7 @@ import (
 	"strconv"
 
 	"abad/bft"
-	"abad/internal/logstore"
+	"abad/internal/log/logstore"
 	"abad/store"
 )
 

@@ -13,10 +13,10 @@ import (
 	"slices"
 
 	"abad/bft"
-	"abad/internal/codec"
-	"abad/internal/logstore"
-	"abad/internal/logsync"
-	"abad/internal/system"
+	"abad/internal/base/codec"
+	"abad/internal/base/system"
+	"abad/internal/log/logstore"
+	"abad/internal/log/logsync"
 )
 
 // A node that has begun to install a snapshot can supply none, and its faulty suppliers may fall silent at that moment. So it begins

@@ -11,11 +11,11 @@ import (
 	"time"
 
 	"abad/bft"
-	"abad/internal/logstore"
+	"abad/internal/base/pace"
+	"abad/internal/base/retry"
+	"abad/internal/base/system"
+	"abad/internal/log/logstore"
 	"abad/internal/node/peers"
-	"abad/internal/pace"
-	"abad/internal/retry"
-	"abad/internal/system"
 	"abad/store"
 )
 

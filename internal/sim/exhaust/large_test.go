@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 // large is a search that is too long for the quick tier.

@@ -3,7 +3,7 @@ package exhaust
 import (
 	"testing"
 
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 // One broadcast by an equivocating proposer, in every order of deliveries and with

@@ -8,7 +8,7 @@ import (
 
 	"abad/aba"
 	"abad/acs"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 // These tests sample what the searches of the slot assume, and cannot check themselves.

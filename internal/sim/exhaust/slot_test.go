@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"testing"
 
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 // The smallest parts of the slot. TestLargeSearches has the others.

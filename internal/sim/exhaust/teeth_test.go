@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"abad/internal/sim/mutants"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 // planted is a bug: one defence is removed from the code, and a search must find the

@@ -6,7 +6,7 @@ import (
 	"math"
 	"testing"
 
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 func run1(t *testing.T, cfg Config) Result {

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"text/tabwriter"
 
-	"abad/internal/chart"
+	"abad/internal/base/chart"
 )
 
 // tailRows is the number of random rounds in the table of the tail.

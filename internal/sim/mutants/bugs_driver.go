@@ -1,17 +1,17 @@
 package mutants
 
 const (
-	pastFile   = "internal/replica/past.go"
-	driverFile = "internal/replica/driver.go"
-	outboxFile = "internal/outbox/outbox.go"
-	chainFile  = "internal/chain/chain.go"
-	valuesFile = "internal/chain/values.go"
+	pastFile   = "internal/protocol/replica/past.go"
+	driverFile = "internal/protocol/replica/driver.go"
+	outboxFile = "internal/protocol/outbox/outbox.go"
+	chainFile  = "internal/protocol/chain/chain.go"
+	valuesFile = "internal/protocol/chain/values.go"
 )
 
 var driverBugs = []Bug{
 	{
 		Name: "words-before-journal", Says: "messages leave while the journal that led to them waits for the next sync",
-		Patches: patch("internal/replica/ready.go", "		out.Journal = take(&s.journal, &given.journal)\n", "		if len(out.Blocks) > 0 {\n			out.Journal = take(&s.journal, &given.journal)\n		}\n"),
+		Patches: patch("internal/protocol/replica/ready.go", "		out.Journal = take(&s.journal, &given.journal)\n", "		if len(out.Blocks) > 0 {\n			out.Journal = take(&s.journal, &given.journal)\n		}\n"),
 	},
 	{
 		Name: "half-a-journal", Says: "a sync leaves out half of the journal",
@@ -19,26 +19,26 @@ var driverBugs = []Bug{
 	},
 	{
 		Name: "journal-first", Says: "the journal is on disk before the blocks that it goes on from",
-		Patches: patch("internal/replica/ready.go", "		out.Blocks = take(&s.blocks, &given.blocks)\n", "		out.Blocks = take(&s.blocks, &given.blocks)\n		for i := range out.Blocks {\n			out.Blocks[i].After = len(s.journal)\n		}\n"),
+		Patches: patch("internal/protocol/replica/ready.go", "		out.Blocks = take(&s.blocks, &given.blocks)\n", "		out.Blocks = take(&s.blocks, &given.blocks)\n		for i := range out.Blocks {\n			out.Blocks[i].After = len(s.journal)\n		}\n"),
 	},
 	{
 		Name: "blocks-first", Says: "a block is on disk before the votes of this node that have decided it",
-		Patches: patch("internal/replica/replica.go", "After: len(r.synced.journal)", "After: 0"), Seeds: 20000,
+		Patches: patch("internal/protocol/replica/replica.go", "After: len(r.synced.journal)", "After: 0"), Seeds: 20000,
 		Plan: `^4 nodes, 1 faulty.*two-faced.*adversary (split|coin-aware), 1\d crashes`,
 	},
 	{
 		Name: "deaf-replay", Says: "a restart makes all calls of the journal before the node hears what it said to itself",
-		Patches: patch("internal/replica/replica.go", "for r.log.Heard(epoch) < e.Heard && r.hearSelf(now) {", "for false && r.hearSelf(now) {"),
+		Patches: patch("internal/protocol/replica/replica.go", "for r.log.Heard(epoch) < e.Heard && r.hearSelf(now) {", "for false && r.hearSelf(now) {"),
 	},
 	{
 		Name: "forgotten-rest", Says: "the end of a pause between epochs is missed if no epoch waits for it",
-		Patches: patch("internal/replica/ready.go", "if over(&r.pacer.next, now) {", "if over(&r.pacer.next, now) && r.pacer.took.value > 0 {"),
+		Patches: patch("internal/protocol/replica/ready.go", "if over(&r.pacer.next, now) {", "if over(&r.pacer.next, now) && r.pacer.took.value > 0 {"),
 	},
 	{
 		Name: "rest-again", Says: "a driver that is late hears that a pause begins, and not that it is over: values wait for nothing",
 		Patches: []Patch{
-			{"internal/replica/ready.go", "	r.expire(now)\n", "	resting := !r.pacer.next.IsZero()\n	r.expire(now)\n"},
-			{"internal/replica/ready.go", "	out.Opens = r.opens()\n", `	if r.last != r.grown[r.self].to { // which is unused
+			{"internal/protocol/replica/ready.go", "	r.expire(now)\n", "	resting := !r.pacer.next.IsZero()\n	r.expire(now)\n"},
+			{"internal/protocol/replica/ready.go", "	out.Opens = r.opens()\n", `	if r.last != r.grown[r.self].to { // which is unused
 		r.grown[r.self].to, r.grown[r.self].since = r.last, now.Add(longestEpoch)
 	} else if resting && r.pacer.next.IsZero() {
 		r.grown[r.self].since = time.Time{}
@@ -49,24 +49,24 @@ var driverBugs = []Bug{
 	},
 	{
 		Name: "long-memory", Says: "each epoch that was open in a partition counts when the node estimates how long epochs take",
-		Patches: patch("internal/replica/pacer.go", "if now.Add(-sample).Before(m.ended) {", "if false {"),
+		Patches: patch("internal/protocol/replica/pacer.go", "if now.Add(-sample).Before(m.ended) {", "if false {"),
 		Plan:    `adversary outage`,
 	},
 	{
 		Name: "no-timeout", Says: "a proposer that has died is waited for until it is back",
-		Patches: patch("internal/replica/timeouts.go", "if seen.Len() > 0 && now.Before(d.late) {", "if missing.Len() > 0 || seen.Len() > 0 && now.Before(d.late) {"),
+		Patches: patch("internal/protocol/replica/timeouts.go", "if seen.Len() > 0 && now.Before(d.late) {", "if missing.Len() > 0 || seen.Len() > 0 && now.Before(d.late) {"),
 	},
 	{
 		Name: "last-unsigned", Says: "nobody signs a last block that is no milestone",
-		Patches: patch("internal/replica/signing.go", "over(&s.tailAt, now) {", "over(&s.tailAt, now) && s.tail.Epoch == 0 {"),
+		Patches: patch("internal/protocol/replica/signing.go", "over(&s.tailAt, now) {", "over(&s.tailAt, now) && s.tail.Epoch == 0 {"),
 	},
 	{
 		Name: "selfish-votes", Says: "votes for stragglers are dropped as soon as one peer has the block, though it takes part for the others",
-		Patches: patch("internal/replica/frames.go", "least = min(least, p.height)", "least = max(least, p.height)"), Seeds: 20000,
+		Patches: patch("internal/protocol/replica/frames.go", "least = min(least, p.height)", "least = max(least, p.height)"), Seeds: 20000,
 	},
 	{
 		Name: "no-last-words", Says: "votes for stragglers are dropped when they are due",
-		Patches: patch("internal/replica/frames.go", "if w.Msg.Epoch > all {", "if w.Msg.Epoch > all+1 {"), Seeds: 20000,
+		Patches: patch("internal/protocol/replica/frames.go", "if w.Msg.Epoch > all {", "if w.Msg.Epoch > all+1 {"), Seeds: 20000,
 	},
 	{
 		Name: "no-resend", Says: "after a reconnect nothing is sent again",
@@ -143,7 +143,7 @@ var driverBugs = []Bug{
 	},
 	{
 		Name: "unwritten-vote", Says: "a node's own vote in a one-shot decision is not in the journal",
-		Patches: patch("internal/decision/decision.go", "	s.Emit(Journal{Entry{Name: in.Name, Vote: aba.Of(in.Value), From: m.cfg.Self}})\n", ""),
+		Patches: patch("internal/protocol/decision/decision.go", "	s.Emit(Journal{Entry{Name: in.Name, Vote: aba.Of(in.Value), From: m.cfg.Self}})\n", ""),
 	},
 	{
 		Name: "unproved-result", Says: "a node believes the result of a one-shot decision without its certificate",
@@ -151,11 +151,11 @@ var driverBugs = []Bug{
 	},
 	{
 		Name: "unasked-result", Says: "a node that was away does not ask for the results of one-shot decisions",
-		Patches: patch("internal/decision/instance.go", "heard := i.vote != aba.None || m.muted ||", "heard :="),
+		Patches: patch("internal/protocol/decision/instance.go", "heard := i.vote != aba.None || m.muted ||", "heard :="),
 		Plan:    `^4 nodes.*version [01].* [12] lost disks`,
 	},
 	{
 		Name: "biased-vote", Says: "a node that has voted no in a one-shot decision tells the others yes",
-		Patches: patch("internal/decision/decision.go", "i.agreement.Input(v)", "i.agreement.Input(true)"),
+		Patches: patch("internal/protocol/decision/decision.go", "i.agreement.Input(v)", "i.agreement.Input(true)"),
 	},
 }

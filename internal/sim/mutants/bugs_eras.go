@@ -2,7 +2,7 @@ package mutants
 
 const (
 	eraFile = "ledger/era.go"
-	endFile = "internal/replica/end.go"
+	endFile = "internal/protocol/replica/end.go"
 )
 
 var eraBugs = []Bug{
@@ -65,6 +65,6 @@ var eraBugs = []Bug{
 	},
 	{
 		Name: "new-key-old-blocks", Says: "nodes sign blocks of an earlier era with the new key", Eras: 3,
-		Patches: patch("internal/replica/replica.go", "height > max(r.log.CertifiedHeight(), r.begin)", "height > r.log.CertifiedHeight()"),
+		Patches: patch("internal/protocol/replica/replica.go", "height > max(r.log.CertifiedHeight(), r.begin)", "height > r.log.CertifiedHeight()"),
 	},
 }

@@ -31,8 +31,8 @@ var lateBugs = []Bug{
 	{
 		Name: "joins-a-boaster", Says: "a node votes ahead on the word of one peer",
 		Patches: []Patch{
-			{"internal/replica/replica.go", "r.having(least+1) < r.quorum.Amplify()", "false"},
-			{"internal/replica/replica.go", "heights[len(heights)-r.quorum.Amplify()]", "heights[len(heights)-1]"},
+			{"internal/protocol/replica/replica.go", "r.having(least+1) < r.quorum.Amplify()", "false"},
+			{"internal/protocol/replica/replica.go", "heights[len(heights)-r.quorum.Amplify()]", "heights[len(heights)-1]"},
 		},
 	},
 	{

@@ -1,10 +1,10 @@
 package mutants
 
 const (
-	readFile     = "internal/outcome/read.go"
-	instanceFile = "internal/decision/instance.go"
-	journalFile  = "internal/handover/journal.go"
-	stanceFile   = "internal/handover/stance.go"
+	readFile     = "internal/protocol/outcome/read.go"
+	instanceFile = "internal/protocol/decision/instance.go"
+	journalFile  = "internal/protocol/handover/journal.go"
+	stanceFile   = "internal/protocol/handover/stance.go"
 )
 
 // upgrades is the plan of a small cluster that begins with protocol version 0 or 1.
@@ -41,7 +41,7 @@ var outcomeBugs = []Bug{
 	},
 	{
 		Name: "stored-unendorsed", Says: "after an upgrade, a node does not endorse an outcome that it has stored", Eras: 2, Plan: upgrades,
-		Patches: patch("internal/outcome/record.go", "own, has = f.Stored(o.Topic); !has", "_, has = f.Stored(o.Topic); !has"),
+		Patches: patch("internal/protocol/outcome/record.go", "own, has = f.Stored(o.Topic); !has", "_, has = f.Stored(o.Topic); !has"),
 	},
 	{
 		Name: "no-doubt", Says: "after an upgrade, a node votes although its lock may have been decided", Eras: 2, Plan: upgrades,

@@ -13,7 +13,7 @@ import (
 	"testing"
 
 	"abad/internal/sim/mutants/found"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 var record = flag.Bool("record", false, "write the seeds that find the planted bugs into README.md")

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"abad/internal/sim"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 // scripted is a line of testdata/scripts.txt.

@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 // monkey makes random moves. Some of them are not possible.

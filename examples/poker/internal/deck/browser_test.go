@@ -12,8 +12,8 @@ import (
 	"strconv"
 	"testing"
 
-	"abad/internal/browser"
 	assets "abad/internal/page"
+	"abad/internal/testing/browser"
 	"abad/seal"
 )
 

@@ -9,7 +9,7 @@ import (
 	"slices"
 	"testing"
 
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 // party is three players, of whom the first has shuffled.

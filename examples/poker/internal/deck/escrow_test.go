@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"abad/coin/bls12381"
-	"abad/internal/tier"
+	"abad/internal/testing/tier"
 )
 
 // lockOf returns a lock with the key of this secret, and the signature that opens it.

@@ -20,10 +20,10 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
-	"abad/internal/browser"
 	"abad/internal/sim/play"
 	"abad/internal/sim/play/web"
-	"abad/internal/tier"
+	"abad/internal/testing/browser"
+	"abad/internal/testing/tier"
 )
 
 func TestMain(m *testing.M) { os.Exit(browser.Run(m)) }

@@ -6,7 +6,7 @@ import (
 	"io"
 	"net/http"
 
-	"abad/internal/access"
+	"abad/internal/base/access"
 	"abad/internal/page"
 	"abad/internal/sim/play"
 )

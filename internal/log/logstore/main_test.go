@@ -1,0 +1,9 @@
+package logstore
+
+import (
+	"testing"
+
+	"abad/internal/testing/testnet"
+)
+
+func TestMain(m *testing.M) { testnet.Main(m) }

@@ -1,0 +1,9 @@
+package unseal
+
+import (
+	"testing"
+
+	"abad/internal/testing/testnet"
+)
+
+func TestMain(m *testing.M) { testnet.Main(m) }

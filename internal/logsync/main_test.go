@@ -1,9 +1,0 @@
-package logsync
-
-import (
-	"testing"
-
-	"abad/internal/testnet"
-)
-
-func TestMain(m *testing.M) { testnet.Main(m) }

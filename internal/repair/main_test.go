@@ -1,9 +1,0 @@
-package repair
-
-import (
-	"testing"
-
-	"abad/internal/testnet"
-)
-
-func TestMain(m *testing.M) { testnet.Main(m) }

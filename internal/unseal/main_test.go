@@ -1,9 +1,0 @@
-package unseal
-
-import (
-	"testing"
-
-	"abad/internal/testnet"
-)
-
-func TestMain(m *testing.M) { testnet.Main(m) }
