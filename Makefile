@@ -24,7 +24,7 @@ TESTFLAGS = -vet=off -timeout 2h -p $(JOBS) $(MORE)
 UNCACHED = -count=1 $(TESTFLAGS)
 
 # These start first, so that no processor waits for them at the end.
-LONGEST = ./internal/node ./cmd/abad ./test/faults
+LONGEST = ./internal/node ./test/cli ./test/faults ./test/docs
 
 # What has goroutines, the longest first. The race detector makes tests several times as slow, and finds nothing in
 # protocols that are values, nor in daemons that a test builds and starts.
@@ -111,12 +111,12 @@ browser:
 ## race: the quick tests of what has goroutines, under the race detector (needs a C compiler)
 race:
 	CGO_ENABLED=1 $(GO) test $(RACE) $(PLAIN_PAIRINGS) $(TESTFLAGS) $(CONCURRENT)
-	CGO_ENABLED=1 $(GO) test $(RACE) $(PLAIN_PAIRINGS) $(TESTFLAGS) -run '$(COMMANDS)' ./cmd/abad
+	CGO_ENABLED=1 $(GO) test $(RACE) $(PLAIN_PAIRINGS) $(TESTFLAGS) -run '$(COMMANDS)' ./internal/cli ./test/cli
 
 ## race-slow: their slow tests too
 race-slow:
 	ABAD_TESTS=slow CGO_ENABLED=1 $(GO) test $(RACE) $(TESTFLAGS) -skip '^($(ONE_BY_ONE))$$' $(CONCURRENT)
-	CGO_ENABLED=1 $(GO) test $(RACE) $(TESTFLAGS) -run '$(SLOW_COMMANDS)' ./cmd/abad
+	CGO_ENABLED=1 $(GO) test $(RACE) $(TESTFLAGS) -run '$(SLOW_COMMANDS)' ./test/cli
 
 ## hunt: the largest searches, new seeds of the simulator, trials of whole daemons
 ## in simulated and real time, and fuzz targets, each of these for HUNTTIME seconds
@@ -175,7 +175,7 @@ module:
 
 ## reference: writes the generated pages of the manual: commands, settings, metrics and routes
 reference:
-	$(GO) test ./cmd/abad -count=1 -run '^TestReference$$' -update
+	$(GO) test ./test/docs -count=1 -run '^TestReference$$' -update
 
 ## site: the manual, with search and the adversary's game, as static files for any web server (needs mdbook or micromamba)
 site:

@@ -32,7 +32,7 @@ import (
 )
 
 // These tests run in the time of synctest, with real files. Blocks come from the test, and requests go to the other
-// follower without a socket. The scripts of cmd/abad have real clusters and real HTTP.
+// follower without a socket. The scripts of test/cli have real clusters and real HTTP.
 
 const origin = "logs.example/test"
 

@@ -39,7 +39,7 @@ import (
 // releases have since 34f4a9c, and checksums, an id index and outcomes in the log, which they have since 9eec08b.
 // Topics, member names and member tokens came with c2a98e9.
 // scripts/golden makes what is in testdata/releases. The store of fb49bce has to be converted, which upgrade.txtar in
-// cmd/abad does.
+// test/cli does.
 func TestWhatReleasesStored(t *testing.T) {
 	tier.Slow(t)
 	archives, err := filepath.Glob("../../testdata/releases/*/homes.tar.zst")

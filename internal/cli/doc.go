@@ -1,0 +1,13 @@
+// Package cli is the command line, the top layer. It parses arguments, prints help, handles signals, and runs the commands, which
+// are in a package for each audience:
+//
+//	data   submitting, reading and verifying: values, topics, votes and proofs
+//	admin  setting up, running and repairing nodes and followers
+//	demo   local clusters, benchmarks and simulations
+//
+// These share two more: command has errors, output and common flags, and connect finds the nodes to ask.
+//
+// A new command goes into the package of its audience and into [Groups], with a transcript in test/cli/testdata/script.
+//
+// Its packages may import every other layer.
+package cli

@@ -1,0 +1,3 @@
+// Package docs has the tests that hold the manual to the program: they run its commands, follow its links, and generate its reference
+// pages. TestPromises checks that all names in testdata/api.txt still exist.
+package docs
