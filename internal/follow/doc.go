@@ -19,6 +19,8 @@
 // those are gone too. What blocks say of their pruned batches takes the word of f+1 peers. A filler fetches what was skipped from
 // any peer whose status says that it has some of it.
 //
+// This layer may import client, internal/log and what is below them, but not internal/node.
+//
 // # Memory
 //
 // Beside the offers (see package logsync), batches of 8 MiB wait for the disk.

@@ -9,6 +9,8 @@
 //	Attack    measures what a hostile deed costs   abad bench attack
 //
 // All of them use one fleet. Its processes are the running program, which must have the commands of abad.
+//
+// Package attack has the hostile clients and members of abad bench attack. This layer may import every other but internal/cli.
 package lab
 
 import (

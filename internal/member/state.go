@@ -27,6 +27,9 @@
 // with the last certificate.
 //
 // The state is never stored. After a crash, the files of the home say where to begin again ([life.load]).
+//
+// Package home has the files of a member. This layer is the top of the daemon, and may import the node, the follower, the server
+// and what is below them.
 package member
 
 import "fmt"

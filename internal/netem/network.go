@@ -9,6 +9,9 @@
 //
 // A UDP socket keeps segmentation offload and ECN. If QUIC gives the kernel a burst of packets, the
 // burst travels as a whole. Only losses are drawn for each packet.
+//
+// It is a layer of its own because the public package bench has its types. It may import the layers below bench, and needs only
+// internal/base.
 package netem
 
 import (

@@ -8,6 +8,8 @@
 // In each tick (tick.go) the driver gives the replica everything that has arrived. It writes blocks and journal with one sync.
 // Only then does it send messages and receipts.
 //
+// This layer may import store, net, internal/log and what is below them. It knows nothing of HTTP or of the files of a home.
+//
 // # Parts
 //
 // [Node] wires the parts (wiring.go) and runs them. Each is a subpackage, owns its state and its goroutines, and imports
@@ -24,6 +26,8 @@
 //	transfer  snapshots, for a node that cannot replay the log or has a backup
 //	outcomes  votes and agreements
 //	offline   the store of a node that does not run
+//
+// Beside them, wire numbers the messages between nodes, accusation records what peers did wrong, and keygen generates a key with peers.
 //
 // This package owns the replica, the store's lifetime, and the status. fresh.go has linearizable reads, past.go the questions of a
 // node that is new or has lost its store, era.go the change of era, pruning.go what must not be pruned yet, and halt.go a node that

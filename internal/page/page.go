@@ -8,6 +8,8 @@
 // there is no markup made of text anywhere (elements are made one by one, and the
 // browser is told to refuse anything else), no code or style but the files here, no
 // connection but to the node itself, and no other page may frame this one.
+//
+// The command in site prepares the manual's website. This layer may import those below internal/member, and needs none.
 package page
 
 import (

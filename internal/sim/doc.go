@@ -31,4 +31,7 @@
 //
 // A run without failures says little unless the simulator is known to find bugs. Package
 // mutants plants some bugs, and measures how soon the simulator finds them.
+//
+// This layer may import the protocols and internal/testing, and no node imports it. Faults of whole daemons, with their stores and
+// sockets, are injected in test/faults.
 package sim

@@ -6,6 +6,9 @@
 //   - The publisher asks the others for their cosignatures, and writes the checkpoint when it has a quorum.
 //
 // The builder never waits for the publisher. So members who wait for each other's signatures still get on.
+//
+// Package tiles has the files, and c2sp the text formats. This layer may import the public core and internal/base. Its owner hands
+// it the blocks, so it imports neither internal/log nor internal/follow.
 package transparency
 
 import (
