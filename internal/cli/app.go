@@ -51,6 +51,7 @@ func dispatch(ctx context.Context, app *cli.App, args []string) error {
 // lostResult stops a command: it must not go on to do what nobody learns of.
 type lostResult struct{ error }
 
+// NewApp returns the program with all its commands.
 func NewApp() *cli.App {
 	groups := Groups()
 	cli.VersionPrinter = func(c *cli.Context) { fmt.Fprintln(c.App.Writer, version()) }

@@ -18,15 +18,15 @@ import (
 	"abad/internal/cli/demo"
 )
 
-// group is a set of commands that the overview shows together.
-type group struct {
+// Group is a set of commands that the overview shows together.
+type Group struct {
 	Title    string
 	Commands []*cli.Command
 }
 
 // Groups lists all commands. The first group has the ten that most people need.
-func Groups() []group {
-	return []group{
+func Groups() []Group {
+	return []Group{
 		{"Main commands", []*cli.Command{
 			demo.LocalCommand(), admin.InitCommand(), admin.StartCommand(), data.SubmitCommand(), data.LogCommand(),
 			data.GetCommand(), data.ProofCommand(), data.VerifyCommand(), admin.StatusCommand(), admin.MemberCommand(),
@@ -44,7 +44,7 @@ func Groups() []group {
 }
 
 // overview is the help of the program itself.
-func overview(groups []group) string {
+func overview(groups []Group) string {
 	var b strings.Builder
 	b.WriteString("abad: asynchronous Byzantine fault-tolerant (BFT) consensus\n")
 	for _, g := range groups {
