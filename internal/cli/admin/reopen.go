@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"io"
 	"maps"
-	"net/http"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -14,7 +13,6 @@ import (
 
 	"abad/api"
 	"abad/bft"
-	"abad/client"
 	"abad/internal/base/text"
 	"abad/internal/cli/command"
 	"abad/internal/cli/connect"
@@ -80,7 +78,7 @@ func lookBeforeReopen(c *cli.Context) error {
 		return err
 	}
 	asked := survey.Ask(c.Context, targets)
-	if !slices.ContainsFunc(asked.Answers, func(a survey.Answer) bool { return !unauthorized(a.Err) }) {
+	if !slices.ContainsFunc(asked.Answers, func(a survey.Answer) bool { return !connect.Unauthorized(a.Err) }) {
 		return connect.APIError(asked.Answers[0].Name, asked.Answers[0].Err) // all run, so starting them is no advice
 	}
 	count := max(asked.Nodes(), len(targets))
@@ -127,11 +125,6 @@ func lookBeforeReopen(c *cli.Context) error {
 		return err
 	}
 	return newOutlook(quorum, nodes, unasked(asked)).advise(c)
-}
-
-func unauthorized(err error) bool {
-	refused, ok := errors.AsType[*client.Error](err)
-	return ok && refused.Status == http.StatusUnauthorized
 }
 
 // erasBeforeShares returns how many eras ended before the members last got new shares.

@@ -45,7 +45,7 @@ func APIError(url string, err error) error {
 		return command.Hintf(err, "%s; submit it again with --id %s to find out: it will be in the log only once", refused.Hint, unsettled.ID)
 	case errors.As(err, &unsettled):
 		return command.Hintf(err, "submit it again with --id %s to find out: it will be in the log only once", unsettled.ID)
-	case errors.As(err, &refused) && refused.Status == http.StatusUnauthorized:
+	case errors.As(err, &refused) && Unauthorized(refused):
 		return command.Hintf(errors.New(refused.Message), "%s", tokenHint(refused))
 	case errors.As(err, &certificate):
 		return command.Hintf(err, "%s", certificateHint(certificate))
@@ -118,4 +118,10 @@ func certificateHint(err *tls.CertificateVerificationError) string {
 func Busy(err error) bool {
 	var refused *client.Error
 	return errors.As(err, &refused) && refused.Passing()
+}
+
+// Unauthorized reports whether a node wants a token, or another one.
+func Unauthorized(err error) bool {
+	refused, ok := errors.AsType[*client.Error](err)
+	return ok && refused.Status == http.StatusUnauthorized
 }

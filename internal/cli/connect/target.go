@@ -21,9 +21,6 @@ import (
 
 const ClusterVariable = "ABAD_CLUSTER"
 
-// clientHomeUsage is for the --home of a client. That ignores ABAD_HOME, which people set for abad start.
-const clientHomeUsage = "use the node or follower with this home `DIR`; over TLS, node.key stands in for a token"
-
 // addTargetFlags gives --cluster and --home to a command with --api, unless they mean something else there.
 func addTargetFlags(cmd *cli.Command) {
 	if cmd.Name == "follow" { // its --key has the nodes
@@ -34,7 +31,8 @@ func addTargetFlags(cmd *cli.Command) {
 			Usage: "the cluster's membership `FILE` (cluster.toml): use all its nodes, and verify their TLS certificates with it"})
 	}
 	if !command.HasFlag(cmd, "home") {
-		cmd.Flags = append(cmd.Flags, &cli.StringFlag{Name: "home", TakesFile: true, Usage: clientHomeUsage})
+		cmd.Flags = append(cmd.Flags, &cli.StringFlag{Name: "home", TakesFile: true,
+			Usage: "use the node or follower with this home `DIR`; over TLS, node.key stands in for a token"})
 	}
 	action := cmd.Action
 	cmd.Action = func(c *cli.Context) error {
@@ -53,14 +51,20 @@ func clientHome(c *cli.Context) string {
 	return ""
 }
 
+// IsClient reports whether a command's --home only names the node to ask. That flag ignores ABAD_HOME, which people set for abad start.
 func IsClient(c *cli.Command) bool {
-	return slices.ContainsFunc(c.Flags, func(f cli.Flag) bool { home, is := f.(*cli.StringFlag); return is && home.Usage == clientHomeUsage })
+	return command.HasFlag(c, "api") && slices.ContainsFunc(c.Flags, func(f cli.Flag) bool {
+		home, is := f.(*cli.StringFlag)
+		return is && home.Name == "home" && len(home.EnvVars) == 0
+	})
 }
 
 // Typed reports whether a flag is on the command line, and does not just follow from a variable or from --cluster.
 func Typed(c *cli.Context, flag string) bool {
 	implied := flag == "key" && c.String(flag) == MembershipFile(c.String("cluster"))
-	return c.IsSet(flag) && !fromEnvironment(c, flag) && !implied
+	variable, set := os.LookupEnv("ABAD_" + strings.ToUpper(flag))
+	inherited := set && variable == c.String(flag)
+	return c.IsSet(flag) && !inherited && !implied
 }
 
 // chooseTarget sets --api. The command line comes before variables, and ABAD_API before ABAD_CLUSTER.
@@ -167,10 +171,4 @@ func TrustHome(c *cli.Context, conf *client.Config, dir string, settings home.Co
 		conf.Token = string(access.HomeToken(key))
 	}
 	return err
-}
-
-// fromEnvironment reports whether a flag has the value of its variable, and so may not be meant for this command.
-func fromEnvironment(c *cli.Context, flag string) bool {
-	value, set := os.LookupEnv("ABAD_" + strings.ToUpper(flag))
-	return set && value == c.String(flag)
 }
