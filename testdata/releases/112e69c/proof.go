@@ -13,7 +13,7 @@ import (
 	"abad/batch"
 	"abad/bft"
 	"abad/coin"
-	"abad/internal/codec"
+	"abad/internal/base/codec"
 	"abad/ledger"
 )
 
