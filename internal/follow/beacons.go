@@ -23,10 +23,6 @@ const (
 	certificatePause = 50 * time.Millisecond
 )
 
-func (f *Follower) newKeeper() *beacons.Keeper {
-	return beacons.New(beacons.Config{Store: f.store, Keys: f.conf.Keys, Reader: f.Reader, Changed: &f.changed, Pause: beaconPause, Fetch: f.fetchBeacons})
-}
-
 // fetchBeacons asks one peer after the other, and begins with the one that has completed the last group.
 func (f *Follower) fetchBeacons(ctx context.Context, g *beacons.Group) {
 	denials := map[uint64]int{}

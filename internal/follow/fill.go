@@ -158,7 +158,7 @@ func unlessNotFound(err error) error {
 func (f *Follower) commitHeaders(blocks []store.Block, certificates []store.Certificate) error {
 	err := f.store.Fill(blocks, certificates)
 	if err == nil && len(blocks) > 0 {
-		f.beacons.BlocksStored(blocks[0].Height, blocks[len(blocks)-1].Height)
+		f.copy.BlocksFilled(blocks[0].Height, blocks[len(blocks)-1].Height)
 	}
 	return err
 }
@@ -172,11 +172,10 @@ func (f *Follower) commitValues(blocks []store.Block, certificates []store.Certi
 		return err
 	}
 	first, last := blocks[0].Height, blocks[len(blocks)-1].Height
-	if err := f.unsealer.Filled(first, last); err != nil {
+	if err := f.copy.ValuesFilled(first, last); err != nil {
 		return err
 	}
 	f.filler.filled.Add(uint64(len(blocks)))
-	f.IndexFilled()
 	return nil
 }
 

@@ -49,7 +49,7 @@ func newHistory(t *testing.T, heights ...uint64) *history {
 		conf := config(t, h.Cluster, h.URLs...)
 		f, api, stop := run(t, conf)
 		same(t, h.Cluster, f, api, h.height)
-		testnet.Eventually(t, "it has the beacons", func() bool { return f.beacons.Has(h.height) })
+		testnet.Eventually(t, "it has the beacons", func() bool { return f.copy.Beacons.Has(h.height) })
 		stop()
 		h.dirs[height] = conf.Dir
 	}

@@ -20,11 +20,10 @@ import (
 	"abad/internal/base/pace"
 	"abad/internal/log/beacons"
 	"abad/internal/log/fresh"
+	"abad/internal/log/logcopy"
 	"abad/internal/log/logstore"
 	"abad/internal/log/logsync"
 	"abad/internal/log/repair"
-	"abad/internal/log/topics"
-	"abad/internal/log/unseal"
 	"abad/ledger"
 	"abad/proof"
 	"abad/store"
@@ -81,17 +80,13 @@ type Follower struct {
 	changed pace.Broadcast // there are new blocks
 	view    *view
 
-	source   source
-	copier   *logsync.Copier
-	filler   *filler
-	unsealer *unseal.Unsealer
-	topics   *topics.Service
-	repairer *repair.Repairer
-	beacons  *beacons.Keeper
-	heights  *fresh.Poll[[]freshHeight]
-	full     atomic.Bool // the disk is
-	pruner   *logstore.Pruner
-	stuck    atomic.Pointer[string] // why the copy cannot go on, with the way out
+	source  source
+	copier  *logsync.Copier
+	filler  *filler
+	copy    *logcopy.Copy
+	heights *fresh.Poll[[]freshHeight]
+	full    atomic.Bool            // the disk is
+	stuck   atomic.Pointer[string] // why the copy cannot go on, with the way out
 
 	beaconPeer atomic.Int64 // see [Follower.fetchBeacons]
 
@@ -130,33 +125,35 @@ func New(conf Config) (*Follower, error) {
 	f.heights = fresh.NewPoll[[]freshHeight](len(conf.Peers))
 	f.source = source{conf: &f.conf, view: f.view, patience: shortestPatience, moved: true} // the key may be a retired one
 	f.copier = logsync.New(logsync.Config{Rules: conf.Rules, Keys: conf.Keys, Source: &f.source, Peers: len(conf.Peers), Turn: f.turn})
-	f.Reader = logstore.NewReader(logstore.ReaderConfig{
-		Store: s, Dir: conf.Dir, Log: conf.Log, Keys: conf.Keys, Links: conf.Links, Nameless: true,
-		Height: s.Height, Certified: f.certified, Wait: f.changed.Wait, Certify: f.certify,
-		FormerBeacon: func(ctx context.Context, h uint64) (ledger.Certificate, error) { return f.beacons.Get(ctx, h) },
-	})
-	f.beacons = f.newKeeper()
 	for i := range conf.Peers {
 		f.peers = append(f.peers, bft.ID(i))
 	}
-	f.topics = f.newTopics()
 	if err = f.checkLog(); errors.Is(err, store.ErrCorrupt) {
 		err = nil // mirror checks again after the repair
 	}
 	if err == nil {
-		f.repairer, err = f.newRepairer()
-	}
-	if err == nil {
-		f.unsealer, err = unseal.New(f.unsealing())
-	}
-	if err == nil {
-		f.filler = newFiller(f)
-		f.pruner, err = f.newPruner()
+		f.copy, err = logcopy.New(f.copying())
 	}
 	if err != nil {
 		return nil, errors.Join(err, s.Close())
 	}
+	f.Reader, f.filler = f.copy.Reader, newFiller(f)
 	return f, nil
+}
+
+// copying ties the copy to the follower's peers.
+func (f *Follower) copying() logcopy.Config {
+	c := f.conf
+	return logcopy.Config{
+		Store: f.store, Dir: c.Dir, Log: c.Log, Keys: c.Keys, Links: c.Links, Rules: c.Rules, Quorum: c.Quorum, Peers: f.peers,
+		Unneeded: f.unneeded,
+		Reader:   logstore.ReaderConfig{Height: f.store.Height, Certified: f.certified, Wait: f.changed.Wait, Certify: f.certify, Nameless: true},
+		Beacons:  beacons.Config{Changed: &f.changed, Pause: beaconPause, Fetch: f.fetchBeacons},
+		Topics:   f.topicsConfig(),
+		Unsealer: f.unsealing(),
+		Repairer: repair.Config{Source: copies{&f.conf, f.view}, Period: c.Scrub},
+		Pruner:   logstore.PrunerConfig{Retain: c.Retain},
+	}
 }
 
 // checkLog checks that all blocks of the copy are in the log.
@@ -173,15 +170,10 @@ func (f *Follower) checkLog() error {
 func (f *Follower) Run(ctx context.Context) error {
 	parts, ctx := errgroup.WithContext(ctx)
 	parts.Go(func() error { return f.Retry(ctx, f.mirror) })
-	parts.Go(func() error { return f.Retry(ctx, f.unsealer.Run) })
+	f.copy.Advance(func(_ string, run func(context.Context) error) { parts.Go(func() error { return run(ctx) }) })
 	parts.Go(func() error { return f.Retry(ctx, f.fill) })
 	parts.Go(func() error { return f.keepPruning(ctx) })
-	parts.Go(func() error { f.repairer.Run(ctx); return nil })
-	parts.Go(func() error { f.beacons.Run(ctx); return nil })
-	parts.Go(func() error { f.topics.Run(ctx); return nil })
-	parts.Go(func() error { f.Index(ctx); return nil })
-	parts.Go(func() error { f.Anchor(ctx); return nil })
-	parts.Go(func() error { f.AnchorGaps(ctx); return nil })
+	parts.Go(func() error { f.copy.Serve(ctx, true); return nil })
 	parts.Go(func() error { return f.store.Run(ctx) })
 	for peer := range f.conf.Peers {
 		parts.Go(func() error { f.watch(ctx, bft.ID(peer)); return nil })

@@ -12,10 +12,8 @@ import (
 // unsealing ties the unsealer to the follower's peers.
 func (f *Follower) unsealing() unseal.Config {
 	return unseal.Config{
-		Reader: f.Reader, Store: f.store, Keys: f.conf.Keys, Log: f.conf.Log,
-		Peers: f.peers, Ask: f.askOpenings,
+		Ask:        f.askOpenings,
 		LossQuorum: max(len(f.peers), f.conf.Quorum.Amplify()), // members say so only when all have
-		Plain:      func(bft.Hash) bool { return false },
 		Lied: func(peer bft.ID, why error) {
 			if f.view.failed(peer, why, true) {
 				f.conf.Log.Warn("a node returned invalid openings", "peer", f.conf.Peers[peer].Name, "err", why)

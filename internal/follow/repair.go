@@ -8,7 +8,6 @@ import (
 	"abad/bft"
 	"abad/internal/base/pace"
 	"abad/internal/log/logsync"
-	"abad/internal/log/repair"
 	"abad/ledger"
 	"abad/store"
 )
@@ -19,17 +18,9 @@ type copies struct {
 	view *view
 }
 
-func (f *Follower) newRepairer() (*repair.Repairer, error) {
-	return repair.New(repair.Config{
-		Store: f.store, Keys: f.conf.Keys, Rules: f.conf.Rules, Quorum: f.conf.Quorum, Peers: f.peers, Source: copies{&f.conf, f.view},
-		Certify: f.certify, Rewind: func() error { return f.unsealer.Rewind() }, Period: f.conf.Scrub, Log: f.conf.Log,
-		Scrubbed: func(height uint64) { f.beacons.Scrub(height); f.topics.Scrubbed(height) },
-	})
-}
-
-// Retry is for those who read the copy in the background, see [repair.Repairer.Retry].
+// Retry is for those who read the copy in the background, see Retry in package repair.
 func (f *Follower) Retry(ctx context.Context, run func(context.Context) error) error {
-	return f.repairer.Retry(ctx, run)
+	return f.copy.Repairer.Retry(ctx, run)
 }
 
 // offer gets an offer that begins with a block, and gives it to use.

@@ -7,26 +7,16 @@ import (
 	"time"
 
 	"abad/internal/base/pace"
-	"abad/internal/log/logstore"
 	"abad/store"
 )
 
-// newPruner makes the pruner of a follower. Values stay until the unsealer and the topics have been through them, and others who read
-// the copy. Followers of this one do not count: nothing is known of them.
-func (f *Follower) newPruner() (*logstore.Pruner, error) {
-	conf := logstore.PrunerConfig{Store: f.store, Retain: f.conf.Retain, Ended: f.conf.Rules.Ended, Log: f.conf.Log, Unneeded: func() uint64 {
-		// The topics replace their current values up to the block that they are asked for, and a proof may be of an older one.
-		height := f.store.Height()
-		last := min(f.unsealer.Height(), height-min(height, f.conf.Retain.Least))
-		if f.conf.Unneeded != nil {
-			last = min(last, f.conf.Unneeded())
-		}
-		return f.topics.Prunable(last)
-	}}
-	if ended := f.conf.Rules.Ended; len(ended) > 0 {
-		conf.Old = ended[0].Height
+// unneeded returns the last block up to a height that others who read the copy have been through. Followers of this one do not
+// count: nothing is known of them.
+func (f *Follower) unneeded(height uint64) uint64 {
+	if f.conf.Unneeded == nil {
+		return height
 	}
-	return logstore.NewPruner(conf)
+	return min(height, f.conf.Unneeded())
 }
 
 // prunePause is how often a follower prunes when it gets no blocks.
@@ -45,7 +35,7 @@ func (f *Follower) keepPruning(ctx context.Context) error {
 // prune deletes all values that are due. Mirror calls it too, so new blocks cannot outrun it.
 func (f *Follower) prune(ctx context.Context) (err error) {
 	for more := true; more && ctx.Err() == nil; {
-		if more, err = f.pruner.Prune(f.certified()); errors.Is(err, store.ErrCorrupt) {
+		if more, err = f.copy.Pruner.Prune(f.certified()); errors.Is(err, store.ErrCorrupt) {
 			return nil // it goes on after the repair
 		} else if err != nil {
 			return fmt.Errorf("prune: %w", err)

@@ -32,11 +32,11 @@ func (f *Follower) Cluster() bft.Hash { return f.conf.Rules.Cluster }
 // order. If the last block cannot be read, the error says why, and only Integrity is of use.
 func (f *Follower) Status(context.Context) (s health.Status, err error) {
 	s = health.New(f.conf.Quorum, f.conf.Rules.Cluster, f.conf.Rules.Ended, f.conf.Rules.Rules)
-	s.Node, s.Started, s.Integrity = -1, f.view.started, f.repairer.Status()
+	s.Node, s.Started, s.Integrity = -1, f.view.started, f.copy.Repairer.Status()
 	s.SetNames(f.conf.Names)
 	s.Height, s.Certified = f.Height(), f.certified()
 	f.Describe(&s.Status)
-	s.Unopened = f.unsealer.Unopened()
+	s.Unopened = f.copy.Unsealer.Unopened()
 	over := false
 	if s.Hash, err = logstore.HashAt(f.store, s.Height); err == nil {
 		over, err = f.eraOver()
@@ -57,7 +57,7 @@ func (f *Follower) Status(context.Context) (s health.Status, err error) {
 	if over {
 		checks = append(checks, api.ReadyCheck{Name: "members", Text: nextEra})
 	}
-	topics, more := f.topics.Status()
+	topics, more := f.copy.Topics.Status()
 	s.Topics = topics
 	s.SetChecks(append(checks, more...)...)
 	return s, nil
@@ -96,7 +96,7 @@ func (f *Follower) HasCaughtUp() bool {
 }
 
 // Unsealed returns the last block up to which the follower has the openings of all sealed values.
-func (f *Follower) Unsealed() uint64 { return f.unsealer.Complete() }
+func (f *Follower) Unsealed() uint64 { return f.copy.Unsealer.Complete() }
 
 // Usage returns what the copy takes on the disk.
 func (f *Follower) Usage() (store.Usage, error) { return f.store.Usage() }

@@ -10,13 +10,13 @@ import (
 )
 
 // Topics returns the topics of the log.
-func (f *Follower) Topics() *topics.Service { return f.topics }
+func (f *Follower) Topics() *topics.Service { return f.copy.Topics }
 
-func (f *Follower) newTopics() *topics.Service {
+// topicsConfig ties the topics to the follower's peers.
+func (f *Follower) topicsConfig() topics.Config {
 	c := f.conf
-	return topics.New(topics.Config{
-		Store: f.store, Reader: f.Reader, Dir: c.Dir, Cluster: c.Rules.Cluster, Keys: c.Keys, Links: c.Links, Log: c.Log, Stopped: store.ErrClosed,
-		Plain: func(bft.Hash) bool { return false }, Peers: f.peers, Faulty: c.Quorum.Faulty(),
+	return topics.Config{
+		Stopped: store.ErrClosed, PruneCurrent: c.PruneCurrentValues,
 		Ask: func(ctx context.Context, peer bft.ID, r topics.Request) (a topics.Answer, err error) {
 			data, err := c.Peers[peer].API.RawTopicRecords(ctx, r.Height, r.From)
 			if err == nil {
@@ -31,6 +31,5 @@ func (f *Follower) newTopics() *topics.Service {
 			}
 			return entries, err
 		},
-		PruneCurrent: c.PruneCurrentValues,
-	})
+	}
 }

@@ -35,7 +35,7 @@ func write(t *testing.T, url, name string, count int) (height uint64) {
 // proves waits until a follower has a head of a block, and returns how many entries of a topic it proves with and without values.
 func proves(t *testing.T, f *Follower, at *client.Client, height uint64, name string) (whole, pruned int) {
 	t.Helper()
-	testnet.Eventually(t, "a head", func() bool { s, _ := f.topics.Status(); return s.Signed >= height })
+	testnet.Eventually(t, "a head", func() bool { s, _ := f.copy.Topics.Status(); return s.Signed >= height })
 	checking, err := client.New(client.Config{URL: at.URL(), Key: f.conf.Keys.Present})
 	if err != nil {
 		t.Fatal(err)
@@ -104,7 +104,7 @@ func TestALateFollowerGetsTheTopics(t *testing.T) {
 	f, at, _ := run(t, config(t, c, lying, c.URLs[0]))
 	hasCurrentValue := func(f *Follower, at *client.Client) {
 		t.Helper()
-		testnet.Eventually(t, "the topics", func() bool { s, checks := f.topics.Status(); return s.Entries == 4211 && len(checks) == 0 })
+		testnet.Eventually(t, "the topics", func() bool { s, checks := f.copy.Topics.Status(); return s.Entries == 4211 && len(checks) == 0 })
 		if whole, pruned := proves(t, f, at, first, "audit"); whole != 1 || pruned != 2 {
 			t.Errorf("%d entries, and %d pruned ones", whole, pruned)
 		}

@@ -115,7 +115,7 @@ func (s scene) awaitAttested(node int) func(context.Context) error {
 func (s scene) opened(node int, height uint64) func(context.Context) error {
 	n := s.nodes[node]
 	return func(ctx context.Context) error {
-		return n.head.Wait(ctx, func() bool { return n.unsealer.Height() >= height })
+		return n.head.Wait(ctx, func() bool { return n.copy.Unsealer.Height() >= height })
 	}
 }
 

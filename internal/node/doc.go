@@ -32,5 +32,5 @@
 // This package owns the replica, the store's lifetime, and the status. fresh.go has linearizable reads, past.go the questions of a
 // node that is new or has lost its store, era.go the change of era, pruning.go what must not be pruned yet, and halt.go a node that
 // runs and cannot vote. legacy.go is the one place that chooses between today's protocol and the parts' files legacy*.go. Package
-// logstore reads the stored log, repair keeps it whole, unseal opens its sealed values, and topics computes its topics (topics.go).
+// logcopy owns what a follower has too: the reader, beacons, topics (topics.go), openings, repairs and the pruner.
 package node

@@ -43,7 +43,7 @@ func (n *Node) AwaitEnd(ctx context.Context) (*Over, error) {
 		return nil, nil
 	}
 	over.Last.Height = n.head.EraEnd()
-	err := n.repairer.Retry(ctx, func(context.Context) error {
+	err := n.copy.Repairer.Retry(ctx, func(context.Context) error {
 		block, err := logstore.ReadBlock(n.store, over.Last.Height)
 		if err != nil {
 			return err

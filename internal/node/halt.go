@@ -55,6 +55,12 @@ func (n *Node) Halted() error { return n.head.Halted() }
 // Entered reports whether the store is known to fit the era. If not, the node is halted, and has no log for readers.
 func (n *Node) Entered() bool { return n.entered }
 
+// trustsStore reports whether the stored blocks are known to be in the log, also if the node is halted.
+func (n *Node) trustsStore() bool {
+	why := n.Halted()
+	return n.entered && !needsTransfer(why) && !n.head.Unconfirmed() && !errors.Is(why, ErrTwoLogs)
+}
+
 // OutOfSpace reports whether an error says that there is no room on a disk.
 func OutOfSpace(err error) bool {
 	return errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EDQUOT)
@@ -131,7 +137,7 @@ func (n *Node) sitOut(ctx context.Context) error {
 	look := time.NewTicker(roomPause)
 	defer look.Stop()
 	for ctx.Err() == nil {
-		changed := n.repairer.Changed()
+		changed := n.copy.Repairer.Changed()
 		if err := n.store.Err(); err != nil && !OutOfSpace(err) && !system.OutOfDescriptors(err) {
 			return err
 		}
@@ -167,7 +173,7 @@ func (n *Node) lastLost() (last uint64) {
 		if !n.neededToStart(c) {
 			continue
 		}
-		if !n.repairer.Lost(c) {
+		if !n.copy.Repairer.Lost(c) {
 			return 0
 		}
 		last = max(last, c.Height)
@@ -219,7 +225,7 @@ func (n *Node) makeRoom(ctx context.Context, why error) (stop func()) {
 	if n.entered && !n.config.Retain.All() && !errors.Is(why, ErrTwoLogs) {
 		keep(n.Signer.KeepPruning)
 		if n.restored.Load() && errors.Is(why, ErrDiskFull) {
-			keep(n.unsealer.Run)
+			n.copy.MakeRoom(keep)
 			keep(n.Outcomes.ReadLog)
 		}
 	}

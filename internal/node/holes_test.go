@@ -90,7 +90,7 @@ func TestAHoleWithinTheRetentionIsAskedForAgain(t *testing.T) {
 		c.kill(2)
 		c.start(3)
 		c.transferred(3)
-		eventually(t, "the topics", func() bool { behind, _ := c.nodes[3].topics.Behind(); return !behind }) // or the rounds go on for them
+		eventually(t, "the topics", func() bool { behind, _ := c.nodes[3].copy.Topics.Behind(); return !behind }) // or the rounds go on for them
 		c.start(2)
 		eventually(t, "the values above the hole", func() bool { return c.nodes[3].Lacking().Last() == hole })
 		eventually(t, "values beneath the hole", func() bool { return !c.nodes[3].Lacks(hole - 1) })

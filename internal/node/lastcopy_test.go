@@ -40,7 +40,7 @@ func (c thirds) leaveOneCopy(entries int) (returned thirds) {
 
 func hasTopicsUpTo(height uint64, entries int) func(*Node) bool {
 	return func(n *Node) bool {
-		s, _ := n.topics.Status()
+		s, _ := n.copy.Topics.Status()
 		return s.Height >= height && s.Entries == uint64(entries)
 	}
 }

@@ -109,11 +109,11 @@ func (n *Node) Metrics() (Metrics, error) {
 	f := Metrics{
 		Nodes: n.quorum.All(), Needed: n.quorum.Wait(), Self: int(n.config.Self), Names: n.config.Names,
 		Height: d.head.Height(), Certified: n.store.Certified(), Bytes: n.store.CommittedBytes(),
-		Unsealed: n.unsealer.Complete(), Openings: n.unsealer.Opened(),
+		Unsealed: n.copy.Unsealer.Complete(), Openings: n.copy.Unsealer.Opened(),
 		Counts: d.history.counted(), Backlog: n.Mempool.Backlog(), Inputs: len(d.inputs) + len(d.decisionInputs),
 		Faults: d.peers.Faults.Kinds(), Net: n.peers.Stats(),
 	}
-	f.Integrity, f.Halted = n.repairer.Status(), haltOf(n.Halted())
+	f.Integrity, f.Halted = n.copy.Repairer.Status(), haltOf(n.Halted())
 	var err error
 	f.Disk, err = n.store.Usage()
 	return f, err

@@ -16,10 +16,8 @@ import (
 	"abad/internal/base/pace"
 	"abad/internal/log/beacons"
 	"abad/internal/log/fresh"
+	"abad/internal/log/logcopy"
 	"abad/internal/log/logstore"
-	"abad/internal/log/repair"
-	"abad/internal/log/topics"
-	"abad/internal/log/unseal"
 	"abad/internal/node/accusation"
 	"abad/internal/node/attester"
 	"abad/internal/node/catchup"
@@ -64,11 +62,8 @@ type Node struct {
 	rollback   *rollback.Guard
 	catchUp    *catchup.Syncer
 	transfer   *transfer.Transfer
-	unsealer   *unseal.Unsealer
 	replicated *replicated
-	topics     *topics.Service
-	repairer   *repair.Repairer
-	pruner     *logstore.Pruner
+	copy       *logcopy.Copy
 	frontiers  *fresh.Poll[replica.Frontier] // see [Node.Fresh]
 
 	entered       bool                  // see [Node.Entered]
@@ -180,13 +175,10 @@ func (n *Node) Run(ctx context.Context) error {
 		}
 	})
 	serving.Go(func() { _ = n.store.Run(ctx) }) // see watchDisk
-	serving.Go(func() { n.repairer.Run(ctx) })
+	serving.Go(func() { n.copy.Serve(ctx, n.trustsStore()) })
 	serving.Go(func() { n.config.Accusations.Run(ctx, n.config.Log) })
-	serving.Go(func() { n.Index(ctx) })
-	serving.Go(func() { n.Anchor(ctx) })
 	serving.Go(func() { n.transfer.Run(ctx) })
 	serving.Go(func() { n.replicated.run(ctx) })
-	serving.Go(func() { n.runTopics(ctx) })
 	serving.Go(func() { n.askForTokenLists(ctx) })
 	err := n.run(ctx)
 	cancel(nil)
@@ -238,14 +230,12 @@ func (n *Node) vote(ctx context.Context) error {
 	part("store", n.watchDisk)
 	part("memory", n.askPeersForPast)
 	part("linearizable reads", quiet(n.askForFrontiers))
-	part("unsealer", func(ctx context.Context) error { return n.repairer.Retry(ctx, n.unsealer.Run) })
+	n.copy.Advance(part)
 	part("stamps", n.rollback.Run)
 	part("certificates", n.Signer.Run)
-	part("beacons", quiet(n.Beacons.Run))
 	part("batcher", n.Mempool.Run)
 	part("catch-up", quiet(n.catchUp.Run))
 	part("state transfer", n.transfer.Watch)
-	part("blocks before gaps", quiet(n.AnchorGaps))
 	part("older headers", func(ctx context.Context) error { return n.catchUp.Backfill(ctx, n.config.Retain.Headers) })
 	part("older values", func(ctx context.Context) error { return n.catchUp.FillValues(ctx, n.config.Retain) })
 	part("accepted values", func(ctx context.Context) error { return n.Mempool.Resubmit(ctx, n.catchUp.VisitSkipped) })
@@ -276,7 +266,7 @@ func (n *Node) Backup(w io.Writer) error {
 	if why := n.Halted(); errors.Is(why, transfer.ErrPruned) { // the store is incomplete, and nobody could restore it
 		return why
 	}
-	return n.store.BackupWith(w, n.topics.Export)
+	return n.store.BackupWith(w, n.copy.Topics.Export)
 }
 
 // answer answers a peer's request.

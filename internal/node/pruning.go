@@ -110,12 +110,11 @@ func (r *replicated) run(ctx context.Context) {
 	}
 }
 
-// newPruner makes the pruner of a node. It waits for peers that are behind, unless the operator has turned that off.
-func (n *Node) newPruner() (*logstore.Pruner, error) {
+// prunerConfig describes the pruner of a node. It waits for peers that are behind, unless the operator has turned that off.
+func (n *Node) prunerConfig() logstore.PrunerConfig {
 	c := n.config
 	conf := logstore.PrunerConfig{
-		Store: n.store, Retain: c.Retain, Ended: c.Ended, Log: c.Log, Now: c.hooks.now,
-		Unneeded: n.lastUnneeded, Freed: func(bytes int64) { n.Mempool.Refund(bytes) },
+		Retain: c.Retain, Now: c.hooks.now, Freed: func(bytes int64) { n.Mempool.Refund(bytes) },
 		RestoreFrom: func(height uint64) uint64 {
 			return n.driver.replica.Log().RestoreFrom(min(height, n.head.Certified(), n.transfer.Oldest()))
 		},
@@ -123,22 +122,16 @@ func (n *Node) newPruner() (*logstore.Pruner, error) {
 	if !c.PruneAnyway {
 		conf.Fetched = n.lastFetched
 	}
-	if len(c.Ended) > 0 {
-		conf.Old = c.Ended[0].Height
-	}
-	return logstore.NewPruner(conf)
+	return conf
 }
 
-// lastUnneeded is the last block whose values nobody needs: neither the agreements, the topics and the unsealer of this node, nor a
-// peer that continues from a snapshot or cannot get one.
-func (n *Node) lastUnneeded() uint64 {
-	// Asking for more than retention can give up would store the book of agreements, which a full disk may not take.
-	height := n.Height()
-	last := min(n.replicated.height(), n.unsealer.Height(), height-min(height, n.config.Retain.Least))
+// unneededByPeers returns the last block up to a height whose values no peer needs that continues from a snapshot or cannot get one.
+func (n *Node) unneededByPeers(height uint64) uint64 {
+	last := min(n.replicated.height(), height)
 	if n.canWaitForPeers() {
 		last = min(last, n.transfer.Oldest())
 	}
-	return n.Outcomes.Prunable(n.topics.Prunable(last))
+	return last
 }
 
 // lastFetched is [logstore.PrunerConfig].Fetched. A peer that has not reported yet may be anywhere. If the disk runs low, the

@@ -107,16 +107,16 @@ func prune(t *testing.T, n *Node) {
 	inside[atomic.Uint64](n.Outcomes, "agreer.stored").Store(height)
 	running, stop := context.WithCancel(t.Context())
 	unsealing := make(chan error)
-	go func() { unsealing <- n.unsealer.Run(running) }()
+	go func() { unsealing <- n.copy.Unsealer.Run(running) }()
 	var reading sync.WaitGroup
 	defer reading.Wait()
-	reading.Go(func() { n.topics.Run(running) })
-	eventually(t, "the topics", func() bool { return n.topics.Prunable(height) == height })
-	eventually(t, "the unsealer", func() bool { return n.unsealer.Height() == height })
+	reading.Go(func() { n.copy.Topics.Run(running) })
+	eventually(t, "the topics", func() bool { return n.copy.Topics.Prunable(height) == height })
+	eventually(t, "the unsealer", func() bool { return n.copy.Unsealer.Height() == height })
 	if stop(); <-unsealing != nil {
 		t.Fatal("the unsealer has failed")
 	}
-	if _, err := n.pruner.Prune(height); err != nil {
+	if _, err := n.copy.Pruner.Prune(height); err != nil {
 		t.Fatal(err)
 	}
 }

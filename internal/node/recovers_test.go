@@ -75,7 +75,7 @@ func TestAChangeWaitsForTheBlocksAfterTheLastHead(t *testing.T) {
 			return honest()
 		}
 		c.start(2)
-		returned.await("the records", func(n *Node) bool { return hasTopicsUpTo(1, 1)(n) && !n.topics.AwaitsRecords() })
+		returned.await("the records", func(n *Node) bool { return hasTopicsUpTo(1, 1)(n) && !n.copy.Topics.AwaitsRecords() })
 		if mayDeal(c.nodes[3]) {
 			t.Errorf("the node would deal without the blocks: %+v", c.status(3).Topics)
 		}
@@ -125,7 +125,7 @@ func TestAChangeWaitsWhileTheBlocksArrive(t *testing.T) {
 		away.Store(false)
 		began, end := time.Now(), c.nodes[0].Height()
 		testnet.Poll(3*time.Minute, 50*time.Millisecond, func() bool { return mayDeal(n) && hasTopicsUpTo(1, 1)(n) })
-		if behind, _ := n.topics.Behind(); behind {
+		if behind, _ := n.copy.Topics.Behind(); behind {
 			t.Errorf("the node would deal after %v, while node 0 supplies the blocks (%d batches so far): %+v", time.Since(began), served.Load(), c.status(5).Topics)
 		}
 		returned.await("the topics", hasTopicsUpTo(end, 1))

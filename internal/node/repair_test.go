@@ -146,7 +146,7 @@ func TestOneGoodCopyIsEnough(t *testing.T) {
 	since := time.Now()
 	for i, n := range c.nodes {
 		for range 2 { // the first scrub may have begun before
-			eventually(t, "a whole store", func() bool { s := n.repairer.Status(); return s.Scrubbed.After(since) && s.Corrupt == 0 })
+			eventually(t, "a whole store", func() bool { s := n.copy.Repairer.Status(); return s.Scrubbed.After(since) && s.Corrupt == 0 })
 			since = time.Now()
 		}
 		for k, kind := range slices.Concat(kinds[1:], kinds[:1]) {
@@ -209,15 +209,15 @@ func TestWrongCopies(t *testing.T) {
 			_ = n.store.Corrupt(what, errors.New("a test says so"))
 			if kind != store.KindCertificate { // two nodes can sign again
 				eventually(t, "several requests", func() bool { return asked() > before+5 })
-				if s := n.repairer.Status(); s.Corrupt != 1 || s.Repaired != 0 || !slices.Equal(s.Blocks, heights[1:2]) {
+				if s := n.copy.Repairer.Status(); s.Corrupt != 1 || s.Repaired != 0 || !slices.Equal(s.Blocks, heights[1:2]) {
 					t.Errorf("with the wrong copy: %+v", s)
 				}
 			} else {
-				eventually(t, "a new certificate", func() bool { return n.repairer.Status().Repaired > 0 })
+				eventually(t, "a new certificate", func() bool { return n.copy.Repairer.Status().Repaired > 0 })
 			}
 			c.start(2)
 			c.start(3)
-			eventually(t, "the repair", func() bool { return n.repairer.Status().Repaired > 0 })
+			eventually(t, "the repair", func() bool { return n.copy.Repairer.Status().Repaired > 0 })
 			if _, got, _ := record(t, n.store, kind, heights[1]); !bytes.Equal(got, right) {
 				t.Error("the record is wrong")
 			}

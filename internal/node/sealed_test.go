@@ -84,7 +84,7 @@ func (c *cluster) shows(r mempool.Receipt, state api.Sealed, text string, nodes 
 func (c *cluster) unsealed(height uint64, nodes ...int) {
 	c.t.Helper()
 	for _, i := range nodes {
-		eventually(c.t, "the openings", func() bool { return c.nodes[i].unsealer.Height() >= height })
+		eventually(c.t, "the openings", func() bool { return c.nodes[i].copy.Unsealer.Height() >= height })
 	}
 }
 
@@ -153,8 +153,8 @@ func TestBadSealsCostNoSignature(t *testing.T) {
 		}
 		c.unsealed(c.nodes[0].Height(), 0, 1, 2, 3)
 		for i, n := range c.nodes {
-			if n.unsealer.Opened() > 0 {
-				t.Errorf("node %d has opened %d values", i, n.unsealer.Opened())
+			if n.copy.Unsealer.Opened() > 0 {
+				t.Errorf("node %d has opened %d values", i, n.copy.Unsealer.Opened())
 			}
 		}
 	})
@@ -271,16 +271,17 @@ func TestFNodesAskEarly(t *testing.T) {
 
 // deaf makes a node's unsealer hear nobody, until the channel is closed.
 func deaf(until <-chan struct{}) func(*Node) {
+	type askOpenings = func(context.Context, bft.ID, []logstore.OpeningName) ([]unseal.Answer, error)
 	return func(n *Node) {
-		conf := n.unsealing()
-		ask := conf.Ask
-		conf.Ask = func(ctx context.Context, peer bft.ID, names []logstore.OpeningName) ([]unseal.Answer, error) {
-			if err := awaitClosed(ctx, until); err != nil {
-				return nil, err
+		for _, path := range []string{"conf.Ask", "late.u.conf.Ask"} {
+			ask := n.unsealing().Ask
+			*inside[askOpenings](n.copy.Unsealer, path) = func(ctx context.Context, peer bft.ID, names []logstore.OpeningName) ([]unseal.Answer, error) {
+				if err := awaitClosed(ctx, until); err != nil {
+					return nil, err
+				}
+				return ask(ctx, peer, names)
 			}
-			return ask(ctx, peer, names)
 		}
-		n.unsealer, _ = unseal.New(conf)
 	}
 }
 
@@ -299,7 +300,7 @@ func TestRestartBeforeTheOpening(t *testing.T) {
 		for i := 1; c.nodes[0].Outcomes.Prunable(math.MaxUint64) <= r.Block || c.nodes[0].head.Certified() <= r.Block+1; i++ {
 			c.submit(0, value(i))
 		}
-		if unneeded := c.nodes[0].lastUnneeded(); unneeded >= r.Block {
+		if unneeded := c.nodes[0].copy.Unneeded(); unneeded >= r.Block {
 			t.Errorf("block %d is not open, and those up to %d may be pruned", r.Block, unneeded)
 		}
 		c.killAll()

@@ -58,7 +58,7 @@ func TestOwnSealedValuesAreLimited(t *testing.T) {
 		c.submit(0, value(1000)) // plain values go on, and so do the sealed ones of other nodes
 		c.submit(1, c.sealed(1001))
 		close(hears)
-		eventually(t, "room", func() bool { return c.nodes[0].unsealer.Height() >= c.nodes[0].Height() })
+		eventually(t, "room", func() bool { return c.nodes[0].copy.Unsealer.Height() >= c.nodes[0].Height() })
 		c.shows(c.submit(0, vs[mempool.OwnSealed]), api.SealedGarbled, "", 0)
 	})
 }

@@ -28,8 +28,8 @@ func (n *Node) Status(ctx context.Context) (s Status, err error) {
 		return s, err
 	}
 	n.Describe(&s.Status) // reads the store, for which the driver should not wait
-	s.Integrity, s.Unopened = n.repairer.Status(), n.unsealer.Unopened()
-	topics, checks := n.topics.Status()
+	s.Integrity, s.Unopened = n.copy.Repairer.Status(), n.copy.Unsealer.Unopened()
+	topics, checks := n.copy.Topics.Status()
 	s.Topics = topics
 	if n.catchUp.Filling() && s.Halted == "" {
 		checks = append(checks, api.ReadyCheck{Name: "values", Text: fmt.Sprintf("the node is fetching the values that its peers retain, newest first: at block %d", s.First-1)})

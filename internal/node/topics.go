@@ -3,7 +3,6 @@ package node
 import (
 	"context"
 	"errors"
-	"slices"
 	"time"
 
 	"abad/api"
@@ -19,14 +18,14 @@ import (
 )
 
 // Topics returns the topics of the log.
-func (n *Node) Topics() *topics.Service { return n.topics }
+func (n *Node) Topics() *topics.Service { return n.copy.Topics }
 
 // AppendEntries is [topics.Service.Append] at this node.
 func (n *Node) AppendEntries(ctx context.Context, entries []*topic.Signed) ([]api.TopicReceipt, error) {
 	enqueue := func(vs []batch.Value) (topics.Ticket, error) {
 		return mempool.Patiently(ctx, func() (*mempool.Ticket, error) { return n.Mempool.Enqueue(time.Now(), vs...) })
 	}
-	return n.topics.Append(ctx, entries, 0, topics.Log{NewID: n.Mempool.NewID, Enqueue: enqueue})
+	return n.copy.Topics.Append(ctx, entries, 0, topics.Log{NewID: n.Mempool.NewID, Enqueue: enqueue})
 }
 
 // topicsPatience is how long a membership change waits for this node's topics. A faulty peer could supply them as slowly as it likes,
@@ -38,7 +37,7 @@ const topicsPatience = 3 * time.Minute
 func (n *Node) AwaitTopics(ctx context.Context) error {
 	return n.awaitTopicsWhile(ctx, func() bool {
 		mayBeBehind := n.peers.Positions.InTouch()+1 < n.quorum.Wait()
-		return n.topics.Enabled() == nil && mayBeBehind || n.recoversTopics()
+		return n.copy.Topics.Enabled() == nil && mayBeBehind || n.recoversTopics()
 	})
 }
 
@@ -72,17 +71,15 @@ func (n *Node) awaitTopicsWhile(ctx context.Context, expected func() bool) error
 // recoversTopics reports whether this node lacks its topics, and its peers may yet supply them. One that is far behind may be about
 // to need a state transfer.
 func (n *Node) recoversTopics() bool {
-	return n.topics.Enabled() == nil && (n.catchUp.FarBehind() || n.topics.AwaitsRecords() || n.topics.AwaitsValues() || n.catchUp.FillingTopics())
+	return n.copy.Topics.Enabled() == nil && (n.catchUp.FarBehind() || n.copy.Topics.AwaitsRecords() || n.copy.Topics.AwaitsValues() || n.catchUp.FillingTopics())
 }
 
 var errSilentPeer = errors.New("a peer does not respond")
 
-// wireTopics ties the topics to this node's links and its share of the key.
-func (n *Node) wireTopics() {
-	c := n.config
-	n.topics = topics.New(topics.Config{
-		Store: n.store, Reader: n.Reader, Dir: c.Dir, Cluster: c.Cluster, Keys: n.keys, Links: c.Links, Log: c.Log, Stopped: ErrStopped,
-		Plain: func(d bft.Hash) bool { return n.Mempool.IsPlain(d) }, Certify: n.certifyTopics, Peers: slices.Collect(n.peers.Others()), Faulty: n.quorum.Faulty(),
+// topicsConfig ties the topics to this node's links and its share of the key.
+func (n *Node) topicsConfig() topics.Config {
+	return topics.Config{
+		Stopped: ErrStopped, Certify: n.certifyTopics, PruneCurrent: n.config.PruneCurrentValues,
 		Ask: func(ctx context.Context, peer bft.ID, r topics.Request) (topics.Answer, error) {
 			if !n.peers.Answers(peer) {
 				return topics.Answer{}, errSilentPeer
@@ -95,28 +92,24 @@ func (n *Node) wireTopics() {
 			}
 			return peers.AskTopicValues.Ask(ctx, n.peers, peer, places)
 		},
-		PruneCurrent: c.PruneCurrentValues,
-	})
+	}
+}
+
+// serveTopics answers the requests of peers about topics.
+func (n *Node) serveTopics() {
 	peers.AskTopicValues.Serve(n.peers, func(ctx context.Context, _ bft.ID, places []uint64) ([][]byte, error) {
-		return n.topics.Values(ctx, places, nil)
+		return n.copy.Topics.Values(ctx, places, nil)
 	})
 	peers.AskTopics.Serve(n.peers, func(ctx context.Context, _ bft.ID, r topics.Request) (topics.Answer, error) {
-		return n.topics.Answer(ctx, r, nil)
+		return n.copy.Topics.Answer(ctx, r, nil)
 	})
 	peers.AskTopicsShare.Serve(n.peers, func(ctx context.Context, _ bft.ID, height uint64) ([]byte, error) {
-		head, err := n.topics.Head(ctx, height)
+		head, err := n.copy.Topics.Head(ctx, height)
 		if err != nil {
 			return nil, err
 		}
 		return n.signTopics(head)
 	})
-}
-
-// runTopics also runs while the node is halted, unless its store is not to be believed.
-func (n *Node) runTopics(ctx context.Context) {
-	if why := n.Halted(); n.entered && !needsTransfer(why) && !n.head.Unconfirmed() && !errors.Is(why, ErrTwoLogs) {
-		n.topics.Run(ctx)
-	}
 }
 
 func (n *Node) signTopics(head proof.TopicHead) (share []byte, err error) {

@@ -77,8 +77,8 @@ func TestReadersPassARecordThatPeersHavePruned(t *testing.T) {
 				c.start(3)
 				c.vote("x", true, 0, 1, 3)
 				last := c.submit(0, c.sealed(1)).Block
-				c.await("the unsealer", func(n *Node) bool { return n.unsealer.Height() >= last })
-				c.await("the topics", func(n *Node) bool { s, _ := n.topics.Status(); return s.Height >= last })
+				c.await("the unsealer", func(n *Node) bool { return n.copy.Unsealer.Height() >= last })
+				c.await("the topics", func(n *Node) bool { s, _ := n.copy.Topics.Status(); return s.Height >= last })
 				c.await("the outcome", func(n *Node) bool {
 					return n.Halted() == nil && logged(n, outcome.Topic{Kind: outcome.Vote, Name: "x"}) && n.Outcomes.Stranded() == 0
 				})
@@ -164,7 +164,7 @@ func TestStartWithoutARecordThatPeersHavePruned(t *testing.T) {
 				_ = c.nodes[3].store.Corrupt(store.Corruption{Kind: store.KindNames, Height: rotten}, errors.New("they rot with their header"))
 				c.awaitReady()
 				c.logGrows()
-				c.await("the unsealer", func(n *Node) bool { return n.unsealer.Height() == n.Height() })
+				c.await("the unsealer", func(n *Node) bool { return n.copy.Unsealer.Height() == n.Height() })
 				if _, err := c.nodes[3].Values(rotten - 1); err != nil {
 					t.Errorf("the values that only this node has: %v", err)
 				}

@@ -94,8 +94,8 @@ func TestOnlySilentNodesCouldHaveAnOpening(t *testing.T) {
 				correct := start(next)
 				next.shows(next.submit(0, next.sealed(1)), api.SealedOpen, "value 1", correct...)
 				n := next.nodes[0]
-				if u, err := n.TryUnseal(r.Block, old); u.State != api.SealedPending || len(n.unsealer.Unopened()) != 1 {
-					t.Errorf("the old value is %q, and the node lacks %v: %v", u.State, n.unsealer.Unopened(), err)
+				if u, err := n.TryUnseal(r.Block, old); u.State != api.SealedPending || len(n.copy.Unsealer.Unopened()) != 1 {
+					t.Errorf("the old value is %q, and the node lacks %v: %v", u.State, n.copy.Unsealer.Unopened(), err)
 				}
 				if beacon, known := n.StoredBeacon(r.Block); known && beacon == nil {
 					t.Error("the node has given up a beacon that a silent one may have")

@@ -12,7 +12,9 @@ import (
 	"abad/internal/base/system"
 	"abad/internal/log/beacons"
 	"abad/internal/log/fresh"
+	"abad/internal/log/logcopy"
 	"abad/internal/log/logstore"
+	"abad/internal/log/repair"
 	"abad/internal/log/topics"
 	"abad/internal/log/unseal"
 	"abad/internal/node/attester"
@@ -50,31 +52,19 @@ func (n *Node) wire() (err error) {
 		h, err := n.serveHoldings(ctx, c.Self, peers.Nothing{})
 		return h.Votes || err != nil
 	}
-	n.Reader = logstore.NewReader(logstore.ReaderConfig{
-		Store: n.store, Dir: c.Dir, Log: c.Log, Keys: n.keys, Links: c.Links,
-		Height: n.head.Height, Certified: n.head.Certified, Wait: n.head.Wait, Want: n.head.Want,
-		Certify: func(ctx context.Context, h uint64) (ledger.Certificate, error) {
-			return n.Signer.Certify(ctx, h)
-		},
-		Filling:      func() bool { return n.catchUp.Filling() },
-		FormerBeacon: func(ctx context.Context, h uint64) (ledger.Certificate, error) { return n.Beacons.Get(ctx, h) },
-		SignBeacons: func(ctx context.Context, heights []uint64) map[uint64][]byte {
-			return n.Signer.SignBeacons(ctx, heights)
-		},
-	})
-	n.wireTopics()
 	n.driver = n.newDriver()
 	if err := n.wireParts(n.driver); err != nil {
 		return err
 	}
 	n.chooseProtocol()
+	n.serveTopics()
 	peers.AskTip.Serve(n.peers, n.serveTip)
 	peers.AskFrontier.Serve(n.peers, n.serveFrontier)
 	peers.AskHoldings.Serve(n.peers, n.serveHoldings)
 	peers.AskTokenLists.Serve(n.peers, n.serveTokenLists)
 	peers.AskKey.Serve(n.peers, n.serveKey)
 	peers.AskOpenings.Serve(n.peers, func(ctx context.Context, _ bft.ID, names []logstore.OpeningName) ([]unseal.Answer, error) {
-		return n.unsealer.Answer(ctx, names)
+		return n.copy.Unsealer.Answer(ctx, names)
 	})
 	return nil
 }
@@ -91,14 +81,12 @@ func (n *Node) wireParts(d *driver) (err error) {
 	if n.replicated, err = newReplicated(n.peers, n.head, n.store); err != nil {
 		return err
 	}
-	if n.pruner, err = n.newPruner(); err != nil {
+	if n.copy, err = logcopy.New(n.copying()); err != nil {
 		return err
 	}
+	n.Reader, n.Beacons = n.copy.Reader, n.copy.Beacons
 	n.Signer = signer.New(signer.Config{
-		Peers: n.peers, Head: n.head, Store: n.store, Reader: n.Reader, Key: c.CoinKey, Keys: n.keys, Pruner: n.pruner, Prunes: !c.Retain.All(), Tell: d.tell,
-	})
-	n.Beacons = beacons.New(beacons.Config{
-		Store: n.store, Keys: n.keys, Reader: n.Reader, Changed: &n.head.Changed, Pause: signer.BeaconPause, Fetch: n.Signer.FetchBeacons,
+		Peers: n.peers, Head: n.head, Store: n.store, Reader: n.Reader, Key: c.CoinKey, Keys: n.keys, Pruner: n.copy.Pruner, Prunes: !c.Retain.All(), Tell: d.tell,
 	})
 	unseen, err := transfer.Unseen(n.store)
 	if err != nil {
@@ -116,12 +104,9 @@ func (n *Node) wireParts(d *driver) (err error) {
 	}
 	n.catchUp = catchup.New(catchup.Config{
 		Peers: n.peers, Head: n.head, Store: n.store, Reader: n.Reader, Signer: n.Signer, Batches: n.Mempool, Rules: n.rules, Keys: n.keys, Log: c.Log,
-		Tell: d.tell, FirstRemembered: n.firstRemembered, Filled: n.Beacons.BlocksStored, FilledValues: n.filledValues,
-		Hopeless: func(err error) bool { return n.repairer.Hopeless(err) }, TopicsBehind: n.topics.Behind,
+		Tell: d.tell, FirstRemembered: n.firstRemembered, Filled: n.copy.BlocksFilled, FilledValues: n.copy.ValuesFilled,
+		Hopeless: n.copy.Repairer.Hopeless, TopicsBehind: n.copy.Topics.Behind,
 	})
-	if n.repairer, err = n.catchUp.NewRepairer(n.usesPending, func() error { return n.unsealer.Rewind() }, n.scrubbed, c.Scrub); err != nil {
-		return err
-	}
 	if n.Attester, err = attester.New(attester.Config{
 		Peers: n.peers, Head: n.head, Store: n.store, Rollback: n.rollback, Signer: n.Signer, Key: c.CoinKey, Former: len(c.Former), Log: c.Log,
 	}); err != nil {
@@ -129,26 +114,50 @@ func (n *Node) wireParts(d *driver) (err error) {
 	}
 	n.Outcomes = outcomes.New(outcomes.Config{
 		Peers: n.peers, Head: n.head, Store: n.store, Reader: n.Reader, Signer: n.Signer, Mempool: n.Mempool,
-		Cluster: c.Cluster, Key: c.CoinKey, Keys: n.keys, Log: c.Log, Keep: c.hooks.decisions, Retry: n.repairer.Retry, Hopeless: n.repairer.Hopeless,
+		Cluster: c.Cluster, Key: c.CoinKey, Keys: n.keys, Log: c.Log, Keep: c.hooks.decisions, Retry: n.copy.Repairer.Retry, Hopeless: n.copy.Repairer.Hopeless,
 		Do: d.do, Tell: d.tellDecisions, Replica: d.replica, Flush: d.finishTick, Fail: func(err error) { d.failed = err },
 	})
 	n.transfer = transfer.New(transfer.Config{
 		Peers: n.peers, Head: n.head, Store: n.store, CatchUp: n.catchUp, Keys: n.keys, Retain: c.Retain, Epochs: c.Epochs, Dir: c.Dir, Log: c.Log,
 		Parts: map[string]transfer.Part{"outcomes": n.Outcomes}, Stranded: n.Outcomes.Stranded, RestoreFrom: d.replica.Log().RestoreFrom,
-		Unsealed: func() uint64 { return n.unsealer.Height() },
+		Unsealed: n.copy.Unsealer.Height,
 		Believable: func(name string, data []byte) bool {
 			return n.Outcomes.Believable(name, data) || n.Attester.Believable(name, data) || topics.OwnsMeta(name)
 		},
 	})
 	d.rollback, d.signer, d.mempool, d.catchUp, d.outcomes, d.decider = n.rollback, n.Signer, n.Mempool, n.catchUp, n.Outcomes, n.Outcomes.Decider()
-	n.unsealer, err = unseal.New(n.unsealing())
-	return err
+	return nil
 }
 
-// filledValues shows readers the values of blocks that a state transfer has skipped.
-func (n *Node) filledValues(first, last uint64) error {
-	defer n.IndexFilled()
-	return n.unsealer.Filled(first, last)
+// copying ties the copy of the log to this node's links and parts.
+func (n *Node) copying() logcopy.Config {
+	c := n.config
+	source := catchup.Copies{
+		Peers: n.peers, First: n.firstRemembered, UsesPending: n.usesPending,
+		Pull: func(ctx context.Context, peer bft.ID, d bft.Hash) ([]byte, error) {
+			return n.Mempool.Pull(ctx, peer, d, nil)
+		},
+	}
+	return logcopy.Config{
+		Store: n.store, Dir: c.Dir, Log: c.Log, Keys: n.keys, Links: c.Links, Rules: n.rules, Quorum: n.quorum, Peers: slices.Collect(n.peers.Others()),
+		Plain:    func(d bft.Hash) bool { return n.Mempool.IsPlain(d) },
+		Unneeded: n.unneededByPeers, Release: func(height uint64) uint64 { return n.Outcomes.Prunable(height) },
+		Reader: logstore.ReaderConfig{
+			Height: n.head.Height, Certified: n.head.Certified, Wait: n.head.Wait, Want: n.head.Want,
+			Certify: func(ctx context.Context, h uint64) (ledger.Certificate, error) { return n.Signer.Certify(ctx, h) },
+			Filling: func() bool { return n.catchUp.Filling() },
+			SignBeacons: func(ctx context.Context, heights []uint64) map[uint64][]byte {
+				return n.Signer.SignBeacons(ctx, heights)
+			},
+		},
+		Beacons: beacons.Config{
+			Changed: &n.head.Changed, Pause: signer.BeaconPause, Fetch: func(ctx context.Context, g *beacons.Group) { n.Signer.FetchBeacons(ctx, g) },
+		},
+		Topics:   n.topicsConfig(),
+		Unsealer: n.unsealing(),
+		Repairer: repair.Config{Source: source, Voter: source, Period: c.Scrub},
+		Pruner:   n.prunerConfig(),
+	}
 }
 
 // awaitOldOpenings waits for the openings in those blocks. After this era, the members that have them may be gone.
@@ -158,13 +167,7 @@ func (n *Node) awaitOldOpenings(ctx context.Context) error {
 			return err
 		}
 	}
-	return n.unsealer.AwaitFilled(ctx)
-}
-
-// scrubbed hears of each block that the scrub has checked.
-func (n *Node) scrubbed(height uint64) {
-	n.Beacons.Scrub(height)
-	n.topics.Scrubbed(height)
+	return n.copy.Unsealer.AwaitFilled(ctx)
 }
 
 // linking ties the transport to the parts.
@@ -221,8 +224,8 @@ func (n *Node) newDriver() *driver {
 func (n *Node) unsealing() unseal.Config {
 	d := n.driver
 	return unseal.Config{
-		Reader: n.Reader, Store: n.store, Keys: n.keys, Key: n.config.CoinKey, Log: n.config.Log,
-		Peers: slices.Collect(n.peers.Others()), LossQuorum: n.quorum.All() - 1, Links: n.peers, Plain: n.Mempool.IsPlain, Hopeless: n.repairer.Hopeless,
+		Key: n.config.CoinKey, LossQuorum: n.quorum.All() - 1, Links: n.peers,
+		Hopeless: func(err error) bool { return n.copy.Repairer.Hopeless(err) },
 		Ask: func(ctx context.Context, peer bft.ID, names []logstore.OpeningName) ([]unseal.Answer, error) {
 			return peers.AskOpenings.Ask(ctx, n.peers, peer, names)
 		},

@@ -3,7 +3,7 @@
 //
 //   - [Syncer.Run] fetches certified blocks whose votes are gone, with their batches, and gives them to the driver;
 //   - [Syncer.FetchAhead] gets blocks without payload for package mempool, whose clients wait for receipts;
-//   - [Syncer.NewRepairer] lets package repair replace corrupt records;
+//   - [Copies] lets package repair replace corrupt records;
 //   - older.go gets the blocks before a snapshot: first those that a start needs (base.go), and while the node votes again the other
 //     headers (backfill.go) and the values (retained.go). scarce.go reads those that few peers retain.
 //

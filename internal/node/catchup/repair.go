@@ -4,50 +4,43 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"time"
 
 	"abad/batch"
 	"abad/bft"
 	"abad/internal/log/logstore"
 	"abad/internal/log/logsync"
-	"abad/internal/log/repair"
 	"abad/internal/node/peers"
 	"abad/internal/node/wire"
 	"abad/store"
 )
 
-// copies is the way of package repair to the peers of a node.
-type copies struct {
-	conf    Config
-	started func() bool
+// Copies is the way of package repair to the peers of a node: its Source and its Voter.
+type Copies struct {
+	Peers peers.Peers
+	// Pull requests a batch from a peer.
+	Pull func(context.Context, bft.ID, bft.Hash) ([]byte, error)
+	// First is [Config].FirstRemembered.
+	First func() uint64
+	// UsesPending reports whether the driver has all that the store has.
+	UsesPending func() bool
 }
 
-// NewRepairer makes the repairer of the node's store. started reports whether the driver has all that the store has, and
-// rewind, scrubbed and period are those of [repair.Config].
-func (c *Syncer) NewRepairer(started func() bool, rewind func() error, scrubbed func(uint64), period time.Duration) (*repair.Repairer, error) {
-	source := copies{c.conf, started}
-	return repair.New(repair.Config{
-		Store: c.store, Keys: c.conf.Keys, Rules: c.conf.Rules, Quorum: c.peers.Quorum, Peers: slices.Collect(c.peers.Others()), Source: source, Voter: source,
-		Certify: c.conf.Signer.Certify, Rewind: rewind, Scrubbed: scrubbed, Period: period, Log: c.log,
-	})
+func (c Copies) FirstRemembered() uint64 { return c.First() }
+
+func (c Copies) Started() bool { return c.UsesPending() }
+
+func (c Copies) Lied(peer bft.ID, why error) {
+	c.Peers.Faults.Record(bft.Fault{Peer: peer, Why: why})
 }
 
-func (c copies) FirstRemembered() uint64 { return c.conf.FirstRemembered() }
-
-func (c copies) Started() bool { return c.started() }
-
-func (c copies) Lied(peer bft.ID, why error) {
-	c.conf.Peers.Faults.Record(bft.Fault{Peer: peer, Why: why})
-}
-
-func (c copies) Batch(ctx context.Context, peer bft.ID, of store.Corruption) ([]byte, error) {
-	data, err := c.conf.Batches.Pull(ctx, peer, of.Digest, nil)
+func (c Copies) Batch(ctx context.Context, peer bft.ID, of store.Corruption) ([]byte, error) {
+	data, err := c.Pull(ctx, peer, of.Digest)
 	return data, peers.AsNotFound(err)
 }
 
-func (c copies) Block(ctx context.Context, peer bft.ID, height uint64) (logsync.RawBlock, error) {
-	b, err := askBlock(ctx, c.conf.Peers, peer, height)
+func (c Copies) Block(ctx context.Context, peer bft.ID, height uint64) (logsync.RawBlock, error) {
+	b, err := askBlock(ctx, c.Peers, peer, height)
 	return b, peers.AsNotFound(err)
 }
 
@@ -67,12 +60,12 @@ func askBlock(ctx context.Context, p peers.Peers, peer bft.ID, height uint64) (l
 	return o.Blocks[0], nil
 }
 
-func (c copies) Names(ctx context.Context, peer bft.ID, height uint64, whole bool) ([]byte, error) {
+func (c Copies) Names(ctx context.Context, peer bft.ID, height uint64, whole bool) ([]byte, error) {
 	limit := len(bft.Hash{})
 	if whole {
 		limit = peers.AskNames.Limit
 	}
-	names, err := peers.AskNames.Fetch(ctx, c.conf.Peers, peer, peers.NamesRequest{Height: height, Whole: whole}, limit, nil)
+	names, err := peers.AskNames.Fetch(ctx, c.Peers, peer, peers.NamesRequest{Height: height, Whole: whole}, limit, nil)
 	return names, peers.AsNotFound(err)
 }
 

@@ -1,0 +1,9 @@
+package logcopy
+
+import (
+	"testing"
+
+	"abad/internal/testing/testnet"
+)
+
+func TestMain(m *testing.M) { testnet.Main(m) }
