@@ -65,7 +65,7 @@ func (p *program) do(ctx context.Context, args []string) error {
 		return fmt.Errorf("-number needs the key that has signed the command: %w", err)
 	}
 	if *file != text.Dash {
-		unlock, err := lockFile(ctx, *file) // two commands at once could have the same number, or make two keys
+		unlock, err := system.LockFile(ctx, *file) // two commands at once could have the same number, or make two keys
 		if err != nil {
 			return err
 		}

@@ -6,7 +6,7 @@ import (
 	"os"
 )
 
-// ErrLocked is the error of [TryLock].
+// ErrLocked is the error of [TryLock] and [TryLockStrictly].
 var ErrLocked = errors.New("another process uses it")
 
 // SyncDir makes the names in a directory durable.

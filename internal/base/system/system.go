@@ -1,13 +1,11 @@
 //go:build linux || darwin
 
-// Package system asks the system for its limits, and has what files need to survive a crash. A limit that it does not
+// Package system asks the system for its limits, locks files, and has what they need to survive a crash. A limit that it does not
 // tell is [math.MaxUint64].
 package system
 
 import (
-	"errors"
 	"math"
-	"os"
 
 	"golang.org/x/sys/unix"
 )
@@ -43,16 +41,4 @@ func FreeInodes(dir string) (uint64, error) {
 		return math.MaxUint64, err
 	}
 	return s.Ffree, nil
-}
-
-// TryLock keeps a directory for this process, until it ends at the latest. If another has it, the error is an [ErrLocked].
-func TryLock(dir string) (unlock func() error, err error) {
-	f, err := os.Open(dir)
-	if err != nil {
-		return nil, err
-	}
-	if err = unix.Flock(int(f.Fd()), unix.LOCK_EX|unix.LOCK_NB); errors.Is(err, unix.EWOULDBLOCK) {
-		return nil, errors.Join(&os.PathError{Op: "lock", Path: dir, Err: ErrLocked}, f.Close())
-	}
-	return f.Close, nil // some network file systems have no locks
 }

@@ -7,5 +7,3 @@ import "math"
 func OpenFiles() uint64                 { return math.MaxUint64 }
 func FreeSpace(string) (uint64, error)  { return math.MaxUint64, nil }
 func FreeInodes(string) (uint64, error) { return math.MaxUint64, nil }
-
-func TryLock(string) (unlock func() error, err error) { return func() error { return nil }, nil }

@@ -7,6 +7,8 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+
+	"abad/internal/base/system"
 )
 
 // What a follower with tiles has in its home.
@@ -27,7 +29,7 @@ func TlogKeys(dir string, random io.Reader) (log, cosigner ed25519.PrivateKey, e
 			return nil, nil, err
 		}
 	}
-	unlock, err := lock(dir)
+	unlock, err := system.Lock(dir)
 	if err != nil {
 		return nil, nil, err
 	}

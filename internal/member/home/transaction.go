@@ -135,7 +135,8 @@ func (t *transaction) apply() (err error) {
 	return err
 }
 
-// begin waits until no other command changes these directories, and finishes what a crash has interrupted there.
+// begin waits until no other command changes these directories, and finishes what a crash has interrupted there. A node
+// reads their files without the lock, since each is replaced at once.
 func begin(dirs ...string) (end func(), err error) {
 	var unlocks []func() error
 	end = func() {
@@ -147,7 +148,7 @@ func begin(dirs ...string) (end func(), err error) {
 		if slices.ContainsFunc(dirs[:i], func(other string) bool { return sameFile(dir, other) }) {
 			continue
 		}
-		unlock, err := lock(dir)
+		unlock, err := system.Lock(dir)
 		if err == nil {
 			unlocks = append(unlocks, unlock)
 			err = redo(dir)
