@@ -3,7 +3,6 @@ package app
 import (
 	"bytes"
 	"cmp"
-	"encoding/binary"
 	"errors"
 	"fmt"
 	"io"
@@ -16,6 +15,7 @@ import (
 	"github.com/syndtr/goleveldb/leveldb/journal"
 	"github.com/syndtr/goleveldb/leveldb/storage"
 
+	"abad/internal/base/ldbfooter"
 	"abad/internal/base/system"
 )
 
@@ -106,19 +106,15 @@ type copied struct{ *bytes.Reader }
 
 func (copied) Close() error { return nil }
 
-// checkFooter checks the two offsets and lengths that have no checksum. LevelDB allocates as much as they say.
+// checkFooter checks that the footer of a table names nothing as large as the table.
 func checkFooter(r storage.Reader, fd storage.FileDesc) error {
 	size, err := r.Seek(0, io.SeekEnd)
-	footer := make([]byte, 48)
+	footer := make([]byte, ldbfooter.Size)
 	if err == nil && size >= int64(len(footer)) {
 		_, err = r.ReadAt(footer, size-int64(len(footer)))
 	}
-	for i := 0; i < 4 && err == nil; i++ {
-		number, n := binary.Uvarint(footer)
-		if n <= 0 || number >= uint64(size) {
-			return fmt.Errorf("%w: %s has a wrong footer", ErrDamaged, fd)
-		}
-		footer = footer[n:]
+	if err == nil && !ldbfooter.Below(footer, uint64(size)) {
+		return fmt.Errorf("%w: %s has a wrong footer", ErrDamaged, fd)
 	}
 	return err
 }

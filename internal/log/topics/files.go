@@ -1,9 +1,9 @@
 package topics
 
 import (
+	"bytes"
 	"cmp"
 	"context"
-	"encoding/binary"
 	"io"
 	"os"
 	"path/filepath"
@@ -16,6 +16,7 @@ import (
 	"github.com/syndtr/goleveldb/leveldb/opt"
 	"github.com/syndtr/goleveldb/leveldb/storage"
 
+	"abad/internal/base/ldbfooter"
 	"abad/internal/base/pace"
 	"abad/internal/base/system"
 )
@@ -243,19 +244,7 @@ func (p pages) readAround(data []byte, at int64) (n int, err error) {
 	return n, err
 }
 
-// wrongFooter reports whether data is the footer of a table, and names a block that does not lie before it. It has no
-// checksum, and LevelDB allocates as much as it says.
+// wrongFooter reports whether data is the footer of a table, and names a block that does not lie before it.
 func wrongFooter(data []byte, at int64) bool {
-	const size, magic = 48, "\x57\xfb\x80\x8b\x24\x75\x47\xdb"
-	if len(data) != size || string(data[size-len(magic):]) != magic {
-		return false
-	}
-	for range 4 { // the offsets and lengths of two blocks
-		number, n := binary.Uvarint(data)
-		if n <= 0 || number > uint64(at) {
-			return true
-		}
-		data = data[n:]
-	}
-	return false
+	return len(data) == ldbfooter.Size && bytes.HasSuffix(data, []byte(ldbfooter.Magic)) && !ldbfooter.Below(data, uint64(at)+1)
 }
