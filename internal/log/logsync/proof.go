@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"iter"
 	"slices"
 	"time"
 
@@ -76,12 +77,26 @@ func (c *Copier) Confirm(ctx context.Context, peer bft.ID, b Block) error {
 // offer may end with that.
 func (c *Copier) confirmed(ctx context.Context, peer bft.ID, blocks []Block) ([]Block, error) {
 	err := c.Confirm(ctx, peer, blocks[len(blocks)-1])
-	for i := len(blocks) - 2; i >= 0 && err != nil; i-- {
-		if b := blocks[i]; c.conf.Keys.IsAnchor(b.Height()) && !b.Certificate.IsZero() && c.conf.Source.Signed(ctx, b.Height(), b.Hash()) == nil {
+	if err == nil {
+		return blocks, nil
+	}
+	for i := range c.anchors(blocks[0].Height(), len(blocks)-1) {
+		if b := blocks[i]; !b.Certificate.IsZero() && c.conf.Source.Signed(ctx, b.Height(), b.Hash()) == nil {
 			return blocks[:i+1], nil
 		}
 	}
 	return blocks, err
+}
+
+// anchors yields the indexes of the anchors among consecutive blocks, the last one first.
+func (c *Copier) anchors(from uint64, count int) iter.Seq[int] {
+	return func(yield func(int) bool) {
+		for i := count - 1; i >= 0; i-- {
+			if c.conf.Keys.IsAnchor(from+uint64(i)) && !yield(i) {
+				return
+			}
+		}
+	}
 }
 
 func (c *Copier) has(b Block) bool { return c.conf.Has != nil && c.conf.Has(b) }
@@ -145,9 +160,9 @@ func (c *Copier) askChain(ctx context.Context, peer bft.ID, b Block) (hashChain,
 
 // upToAnchor returns a chain that breaks off at a gap or at the end of a copy, up to its last anchor, if the present key signs that.
 func (c *Copier) upToAnchor(ctx context.Context, found hashChain) (signed hashChain, ok bool) {
-	for i := len(found.hashes) - 1; i > 0; i-- {
-		if height := found.from + uint64(i); c.conf.Keys.IsAnchor(height) {
-			return hashChain{found.from, found.hashes[:i+1]}, c.conf.Source.Signed(ctx, height, found.hashes[i]) == nil
+	for i := range c.anchors(found.from, len(found.hashes)) {
+		if i > 0 {
+			return hashChain{found.from, found.hashes[:i+1]}, c.conf.Source.Signed(ctx, found.from+uint64(i), found.hashes[i]) == nil
 		}
 	}
 	return signed, false
