@@ -70,6 +70,7 @@ func inModule(p *packages.Package, path string) (dir string, ours bool) {
 var owners = map[string][]string{
 	"internal/node": {"Node", "driver"}, "internal/member": {"life"}, "internal/follow": {"Follower"},
 	"internal/log/logsync": {"Copier"}, "internal/server": {"Server"}, "internal/transparency": {"Log"},
+	"internal/log/logcopy": {"Copy"},
 }
 
 // A part gets what it needs, and not its owner. The driver is a part of the node, and an owner itself.
