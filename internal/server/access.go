@@ -3,94 +3,76 @@ package server
 import (
 	"errors"
 	"net/http"
-	"strconv"
 	"strings"
-	"time"
-
-	"github.com/rs/cors"
 
 	"abad/api"
 	"abad/bft"
 	"abad/internal/base/access"
-	"abad/internal/log/logstore"
 )
 
-// public paths need no token. They serve probes and the files of the page, and reveal only whether
-// the process works.
-var public = map[string]bool{
-	"/": true, "/healthz": true, "/readyz": true, "/v1/openapi.json": true,
+// guardConfig says who may call.
+type guardConfig struct {
+	// Policy says who may do what, and is asked again while a request runs.
+	Policy func() access.Policy
+	// Issuers checks member tokens; nil: none is accepted.
+	Issuers *access.Members
+	// Origins are those of the web pages that may use the API, besides its own.
+	Origins []string
+	// Tlog says that there is a transparency log, which everybody may read.
+	Tlog bool
+	// Cluster returns the id of the cluster.
+	Cluster func() bft.Hash
 }
 
-// operations are paths whose answers contain more than the log, so even reading them needs the role
-// for operators.
-var operations = map[string]bool{"/v1/backup": true, "/v1/log/level": true}
+// guard decides which requests are served, and has the routes for sessions and for lists of tokens.
+type guard struct {
+	conf     guardConfig
+	origins  *http.CrossOriginProtection
+	sessions *sessions
+}
 
-// needed returns the role that a method of a path requires. Everything that is not listed and
-// changes something is for operators. So a new path is never open by mistake.
-func needed(path, method string) access.Role {
-	reads := method == http.MethodGet || method == http.MethodHead
-	switch {
-	case reads && public[path], strings.HasPrefix(path, tlogPrefix):
-		return access.Nobody
-	case operations[path] || strings.HasPrefix(path, "/debug/"):
-		return access.Operate
-	case reads:
-		return access.Read
-	case path == "/v1/values" || path == "/v1/values/stream" || path == "/v1/bulk" || path == "/v1/topics" || path == topicPath:
-		return access.Submit
-	case path == "/v1/attestations/{name...}":
-		return access.App // if the topic is its own, see postStatement
-	case path == "/v1/session" || path == tokenListsPath:
-		return access.Read
+// newGuard returns an error if one of the origins is malformed.
+func newGuard(conf guardConfig) (*guard, error) {
+	origins := http.NewCrossOriginProtection()
+	for _, origin := range conf.Origins {
+		if err := origins.AddTrustedOrigin(origin); err != nil {
+			return nil, err
+		}
 	}
-	return access.Operate
+	return &guard{conf: conf, origins: origins, sessions: newSessions()}, nil
 }
 
 // authorise checks that the request has a token or session with this role (RFC 6750).
-func (s *Server) authorise(w *reply, r *http.Request, role access.Role) error {
-	grant, err := s.grant(r, w.policy, role)
+func (g *guard) authorise(w *reply, r *http.Request, role access.Role) error {
+	grant, err := g.grant(r, w.policy, role)
 	if grant.Name != "" {
-		w.who, w.client, w.topics = grant.Name, s.clientOf(grant), topicsOf(grant)
+		w.who, w.client, w.topics = grant.Name, clientOf(grant), topicsOf(grant)
 	}
 	return err
 }
 
-// Clients that begin so are all tokens of this node's member, and of another one. No name of a token has a space.
-const (
-	ownClient   = tokenClient + "of this member"
-	guestClient = tokenClient + "of member "
-)
-
-// tokenMark stands between a member and one of its tokens in the name of a client.
-const tokenMark = logstore.GroupMark
-
-// clientOf returns whose quotas a grant uses. A member cannot get more by issuing more tokens, and each of them gets only a
-// part. A token that replaces another of the same name does not inherit its use.
-func (s *Server) clientOf(g access.Grant) string {
-	issued := strconv.FormatInt(g.Claims.Terms.Issued, 36)
-	switch {
-	case g.Member == "":
-		return tokenClient + g.Name
-	case g.Own:
-		return ownClient + tokenMark + issued + " " + g.Name
+// withLease runs a handler for as long as its request has the role, see [leased].
+func (g *guard) withLease(role access.Role, h handle) handle {
+	if role == access.Nobody {
+		return h
 	}
-	return guestClient + g.Member + tokenMark + issued + " " + g.Name
-}
-
-// accountOf returns a client without the token, if that is a member's. Logs and metrics know only accounts.
-func accountOf(client string) (account string, shared bool) {
-	account, _, shared = strings.Cut(client, tokenMark)
-	return account, shared
+	return leased(func(r *http.Request, topics string) error {
+		grant, err := g.grant(r, g.conf.Policy(), role)
+		if now := topicsOf(grant); err == nil && now != "" && now != topics {
+			err = problemf(http.StatusForbidden, "the permissions of token %q changed during this request", grant.Name).withHint("send it again")
+		}
+		return err
+	}, h)
 }
 
 // grant returns the grant that gives a request this role. It is empty if none is needed.
-func (s *Server) grant(r *http.Request, policy access.Policy, role access.Role) (grant access.Grant, err error) {
+func (g *guard) grant(r *http.Request, policy access.Policy, role access.Role) (grant access.Grant, err error) {
 	if role == access.Nobody || !policy.Enforced {
 		return grant, nil
 	}
 	if len(r.Header["Authorization"]) > 0 {
-		grant, err = s.bearer(r, policy)
-	} else if grant, err = s.sessions.find(r, policy.Grants, s.conf.Issuers); errors.Is(err, errNoSession) {
+		grant, err = g.bearer(r, policy)
+	} else if grant, err = g.sessions.find(r, policy.Grants, g.conf.Issuers); errors.Is(err, errNoSession) {
 		return grant, problemf(http.StatusUnauthorized, "a token is required").withChallenge(`Bearer realm="abad"`).
 			withHint(`send "Authorization: Bearer TOKEN" with a token of role %s; the node's operator creates it: abad token new NAME --role %s`, role, role)
 	}
@@ -138,14 +120,14 @@ func topicsOf(grant access.Grant) string {
 }
 
 // checkCluster refuses a request that is for another cluster: this node has taken the address of one of its nodes.
-func (s *Server) checkCluster(r *http.Request) error {
+func (g *guard) checkCluster(r *http.Request) error {
 	for _, given := range r.Header[api.ClusterHeader] {
 		var wanted bft.Hash
 		if wanted.UnmarshalText([]byte(given)) != nil {
 			return problemf(http.StatusBadRequest, "the header %s: %q is not a cluster id", api.ClusterHeader, short(given)).
 				withHint("it has 64 hexadecimal digits, as cluster in /v1/status")
 		}
-		if own := s.source.Cluster(); wanted != own {
+		if own := g.conf.Cluster(); wanted != own {
 			return problemf(http.StatusPreconditionFailed, "this node is in cluster %s, and the request is for cluster %s", own.Short(), wanted.Short()).
 				withHint("this address belongs to another cluster: use a node of your cluster")
 		}
@@ -154,16 +136,16 @@ func (s *Server) checkCluster(r *http.Request) error {
 }
 
 // bearer returns the grant of the request's token.
-func (s *Server) bearer(r *http.Request, policy access.Policy) (access.Grant, error) {
+func (g *guard) bearer(r *http.Request, policy access.Policy) (access.Grant, error) {
 	if given := r.Header.Values("Authorization"); len(given) == 1 {
 		scheme, text, _ := strings.Cut(given[0], " ")
 		switch token := access.Token(strings.TrimLeft(text, " ")); {
 		case !strings.EqualFold(scheme, "Bearer"):
-		case token.OfMember() && s.conf.Issuers != nil:
+		case token.OfMember() && g.conf.Issuers != nil:
 			if r.Method == http.MethodPost && r.URL.Path == tokenListsPath {
-				return s.conf.Issuers.CheckCourier(token)
+				return g.conf.Issuers.CheckCourier(token)
 			}
-			return s.conf.Issuers.Check(r.Context(), token)
+			return g.conf.Issuers.Check(r.Context(), token)
 		default:
 			if grant, known := policy.Grants.Find(token); known {
 				return grant, nil
@@ -174,85 +156,4 @@ func (s *Server) bearer(r *http.Request, policy access.Policy) (access.Grant, er
 		return access.Grant{}, errBrokenTokens
 	}
 	return access.Grant{}, errUnknownToken
-}
-
-// anyOrigin paths cost nothing and change nothing: probes, which must always get an answer, and the
-// files of the page.
-func anyOrigin(path string) bool {
-	return public[path] || strings.HasPrefix(path, "/page/")
-}
-
-// admit refuses requests that a browser sends for another site's page. While no token is needed, it
-// also refuses what proxies forward.
-func (s *Server) admit(r *http.Request, policy access.Policy) error {
-	open := !policy.Enforced
-	if r.URL.Path == "/healthz" || r.URL.Path == "/readyz" || s.forStrangers(r) {
-		return nil
-	}
-	if name := forwarding(r.Header); open && name != "" {
-		return problemf(http.StatusForbidden, "the request came through a proxy (%s), but this API does not require tokens", name).
-			withHint("anyone behind the proxy could vote and read backups: create a token first, abad token new --home DIR --role ROLE NAME, and send it").
-			because("proxy")
-	}
-	// HTTP/1.0 requests may have no host, but browsers do not use it. If a token is needed, DNS
-	// rebinding is useless, because the browser has none to send.
-	if open && r.Host != "" && !access.Loopback(r.Host) {
-		return problemf(http.StatusMisdirectedRequest, "the host %q is not allowed for this API", short(r.Host)).
-			withHint("use 127.0.0.1, [::1] or localhost; other names are refused because a web page could use one to reach the API (DNS rebinding)").
-			because("host")
-	}
-	if !anyOrigin(r.URL.Path) && s.crossOrigin(r) {
-		return problemf(http.StatusForbidden, "cross-origin browser request refused").
-			withHint("type the address yourself, or use a program; allowed origins are listed in [access] of config.toml").
-			because("origin")
-	}
-	return nil
-}
-
-// crossOrigin reports whether a browser says that another site's page caused the request. That
-// includes GET: such a page could not read a backup, but could still start one. OPTIONS is allowed,
-// because it only asks.
-func (s *Server) crossOrigin(r *http.Request) bool {
-	if r.Method == http.MethodOptions || r.Header["Sec-Fetch-Site"] == nil && r.Header["Origin"] == nil { // no browser
-		return false
-	}
-	changing := *r
-	changing.Method = http.MethodPost // otherwise the check allows GET
-	return s.origins.Check(&changing) != nil
-}
-
-// forwarding returns the header that shows that a proxy forwards the request, or "": those of RFC
-// 7239 and RFC 9110 (section 7.6.3), and older ones.
-func forwarding(h http.Header) string {
-	for name := range h {
-		switch name {
-		case "Accept", "Accept-Encoding", "Authorization", "Content-Length", "Content-Type", "User-Agent", api.ClusterHeader, api.IDHeader:
-			continue // the usual ones, without a copy in lower case
-		}
-		switch low := strings.ToLower(name); {
-		case low == "forwarded", low == "via", low == "x-real-ip",
-			strings.HasPrefix(low, "x-forwarded"), strings.HasPrefix(low, "x-original-"), strings.HasPrefix(low, "x-envoy-"),
-			strings.HasSuffix(low, "client-ip"), strings.HasSuffix(low, "clientip"), strings.HasSuffix(low, "connecting-ip"):
-			return name
-		}
-	}
-	return ""
-}
-
-// preflightAge is how long a browser may cache what a page can do. No browser does it for longer.
-const preflightAge = 2 * time.Hour
-
-// withCORS lets pages from these origins read answers (Fetch standard, section 3.2). Without origins
-// it sends no such header.
-func withCORS(origins []string, next http.Handler) http.Handler {
-	if len(origins) == 0 {
-		return next
-	}
-	return cors.New(cors.Options{
-		AllowedOrigins: origins,
-		AllowedMethods: []string{http.MethodGet, http.MethodHead, http.MethodPost, http.MethodPut, http.MethodDelete},
-		AllowedHeaders: []string{"Authorization", "Content-Type", "Last-Event-ID", api.ClusterHeader, api.CodesHeader, api.IDHeader, api.OwnIDHeader, api.RequestIDHeader},
-		ExposedHeaders: []string{"Retry-After", api.ClusterHeader, api.IDHeader, api.RequestIDHeader},
-		MaxAge:         int(preflightAge.Seconds()),
-	}).Handler(next)
 }

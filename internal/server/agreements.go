@@ -15,7 +15,7 @@ import (
 )
 
 // postProposal takes a value like postValue, and answers when the proposal is in the log.
-func (s *Server) postProposal(w *reply, r *http.Request) error {
+func (s *votesService) postProposal(w *reply, r *http.Request) error {
 	wait, err := queryWait(r)
 	if err != nil {
 		return err
@@ -24,7 +24,7 @@ func (s *Server) postProposal(w *reply, r *http.Request) error {
 	if err := spelling.Check(name); err != nil {
 		return refusedProposal(name, err)
 	}
-	body, err := s.readValue(w, r)
+	body, err := readValue(w, r, s.bodies, s.node.Limits().MaxValue)
 	defer body.cost.release()
 	if err != nil {
 		return err
@@ -43,7 +43,7 @@ func (s *Server) postProposal(w *reply, r *http.Request) error {
 	}
 	ctx, cancel := context.WithTimeoutCause(r.Context(), defaultWait, errUndecided)
 	defer cancel()
-	_, err = s.conf.Node.Propose(ctx, name, body.payload)
+	_, err = s.node.Propose(ctx, name, body.payload)
 	if w.taken = s.mayHaveActed(refusedProposal(name, err)); err != nil {
 		if context.Cause(ctx) == errUndecided {
 			return errUndecided
@@ -83,7 +83,7 @@ func refusedProposal(name string, err error) error {
 	return err
 }
 
-func (s *Server) getAgreement(w *reply, r *http.Request) error {
+func (s *votesService) getAgreement(w *reply, r *http.Request) error {
 	wait, err := queryWait(r)
 	if err != nil {
 		return err
@@ -97,19 +97,19 @@ func (s *Server) getAgreement(w *reply, r *http.Request) error {
 
 // answerAgreement returns the state of an agreement. If the request asks for it, it first waits for
 // the agreement.
-func (s *Server) answerAgreement(w *reply, r *http.Request, name string, wait time.Duration) error {
-	err := s.waitAtMost(w, r, wait, func(ctx context.Context) error {
-		_, err := s.conf.Node.WaitAgreement(ctx, name)
+func (s *votesService) answerAgreement(w *reply, r *http.Request, name string, wait time.Duration) error {
+	err := s.watchers.waitAtMost(w, r, wait, func(ctx context.Context) error {
+		_, err := s.node.WaitAgreement(ctx, name)
 		return err
 	})
 	if err != nil {
 		return refusedProposal(name, err)
 	}
-	st, err := s.conf.Node.Agreement(name)
+	st, err := s.node.Agreement(name)
 	if err != nil {
 		return refusedProposal(name, err)
 	}
-	now, err := s.status(r.Context())
+	now, err := inTime(r.Context(), s.node.Status)
 	if err != nil {
 		return err
 	}

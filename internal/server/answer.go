@@ -1,25 +1,14 @@
 package server
 
 import (
-	"cmp"
-	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"net/http"
 	"strconv"
 	"time"
 
-	"abad/internal/base/system"
-	"abad/internal/node/mempool"
-	"abad/internal/node/transfer"
-
 	"abad/api"
 	"abad/internal/base/text"
-	"abad/internal/log/fresh"
-	"abad/internal/log/logstore"
-	"abad/internal/node"
-	"abad/store"
 )
 
 // problem is an error that a client gets to see.
@@ -108,162 +97,12 @@ func (p *problem) inDoubt() *problem {
 		withHint("to find out, send it again unchanged, under the same id if it is a value").withRetry().because(p.reason)
 }
 
-// mayHaveActed reports whether a call to the node that has returned err, which can be nil, may have an effect.
-func (s *Server) mayHaveActed(err error) bool {
-	if err == nil {
-		return true
-	}
-	p := s.explain(err)
-	return p == nil || !p.refuses()
-}
-
-// whenNewID says when a value is surely not in the log, and never will be. One node's word is not enough.
-const whenNewID = "use a new id only if f+1 nodes refuse this one (410) and then report that it is not in the log (404)"
-
-// explain returns the answer for an error of the node, or nil if the error is not for clients.
-func (s *Server) explain(err error) *problem {
-	if errors.Is(err, node.ErrStopped) {
-		err = cmp.Or(s.halted(), err)
-	}
-	var known *problem
-	var over overdraft
-	switch {
-	case errors.Is(err, node.ErrDiskFull), node.OutOfSpace(err):
-		return problemf(http.StatusInsufficientStorage, "the disk of this node is full").
-			withHint("a value that was sent may still be decided: send it to another node under the same id, or here once there is free space")
-	case system.OutOfDescriptors(err):
-		return problemf(http.StatusInsufficientStorage, "this node is out of file descriptors").
-			withHint("a value that was sent may still be decided: send it to another node under the same id, or here later")
-	case errors.Is(err, node.ErrTwoLogs):
-		return problemf(http.StatusServiceUnavailable, "%s", node.ErrTwoLogs).withCode(api.CodeTwoLogs).withHint("ask another node")
-	case errors.Is(err, transfer.ErrPruned), errors.Is(err, transfer.ErrUnconfirmed):
-		return problemf(http.StatusServiceUnavailable, "this node is getting its state from its peers").
-			withHint("ask another node, under the same id if it is a value; abad status shows the progress").withRetry()
-	case errors.Is(err, store.ErrDamaged):
-		return problemf(http.StatusServiceUnavailable, "%s", damageText(err)).withCode(api.CodeCorrupt).
-			withHint("the node is fetching an intact copy from its peers: try again in a moment, or ask another node").withRetry()
-	case errors.Is(err, logstore.ErrUnsure):
-		return problemf(http.StatusServiceUnavailable, "%s", err).withCode(api.CodeUnsure).
-			withHint("try again later under the same id, or ask another node; abad status shows the progress").withRetry()
-	case errors.Is(err, mempool.ErrIDTaken):
-		return problemf(http.StatusConflict, "%s", err).withCode(api.CodeIDTaken).withHint("use a new id for a new value")
-	case errors.Is(err, fresh.ErrUnconfirmed):
-		return problemf(http.StatusServiceUnavailable, "%s", short(err.Error())).withCode(api.CodeNotFresh).
-			withHint("retry, or ask another node; without fresh, a read returns this node's log, which may be stale").withRetry()
-	case errors.As(err, &known):
-		return known
-	case explainTopics(err) != nil:
-		return explainTopics(err)
-	case errors.Is(err, mempool.ErrEmpty):
-		return problemf(http.StatusUnprocessableEntity, "the value is empty").withHint("a value has at least one byte")
-	case errors.Is(err, mempool.ErrTooLarge):
-		return problemf(http.StatusRequestEntityTooLarge, "the value is too large")
-	case errors.As(err, &over):
-		return overBudget(over)
-	case errors.Is(err, mempool.ErrLinksFull):
-		return busy(linksFull).because(s.waiting.name) // the node does not count these
-	case errors.Is(err, mempool.ErrBusy):
-		return busy("too many values are waiting on this node")
-	case errors.Is(err, mempool.ErrExpired): // the id is too old: Enqueue says so at once, or the ticket after a block has skipped the value
-		return problemf(http.StatusGone, "%s", err).withCode(api.CodeIDExpired).
-			withHint("an earlier submission of it may be in the log: check with abad proof ID or GET /v1/values/ID; %s", whenNewID)
-	case errors.Is(err, mempool.ErrEarly):
-		return problemf(http.StatusTooEarly, "%s", err).
-			withHint("other nodes have seen the value, so it can still get into the log: send it again later under the same id; " +
-				"for new values omit the id, and the node generates one that does not depend on a clock")
-	case errors.Is(err, node.ErrStopped), errors.Is(err, store.ErrClosed): // the store may close before the last request ends
-		return stopping()
-	case errors.Is(err, logstore.ErrPruned):
-		if header, is := errors.AsType[*logstore.HeaderError](err); is {
-			p := problemf(http.StatusGone, "%s", header).withCode(api.CodePruned).withHint("ask a node that keeps more headers")
-			p.first = header.Values.Last + 1
-			return p
-		}
-		return s.pruned(err, "the values of this block were").withHint("ask a node that keeps more blocks")
-	case errors.Is(err, logstore.ErrUncertified):
-		return problemf(http.StatusServiceUnavailable, "too few nodes respond to create a certificate for this block itself").withCode(api.CodeUncertified).
-			withHint("it requires the shares of f+1 nodes; a later block's certificate also proves this block")
-	case errors.Is(err, logstore.ErrNotFound):
-		return problemf(http.StatusNotFound, "no such block")
-	}
-	return nil
-}
-
-// damageText names a corrupt record, and no file.
-func damageText(err error) string {
-	if c, is := store.CorruptionOf(err); is {
-		return fmt.Sprintf("this node's copy of %s is corrupt", c)
-	}
-	return "the store of this node is damaged"
-}
-
-func (s *Server) halted() error {
-	if s.conf.Halted == nil {
-		return nil
-	}
-	return s.conf.Halted()
-}
-
-// unreadable returns why the log here must not be read, or nil.
-func (s *Server) unreadable() error {
-	if why := s.halted(); errors.Is(why, node.ErrTwoLogs) {
-		return why
-	}
-	if s.conf.Incomplete != nil && s.conf.Incomplete() {
-		return store.ErrDamaged
-	}
-	return nil
-}
-
-// prunedForGood reports whether an error is about values that this node is not about to fetch.
-func prunedForGood(err error) bool {
-	return errors.Is(err, logstore.ErrPruned) && !errors.Is(err, logstore.ErrUnsure)
-}
-
-// cannotRead explains why a reader cannot begin, and where the log of this node continues.
-func (s *Server) cannotRead(err error) error {
-	if !prunedForGood(err) {
-		return err
-	}
-	p := s.pruned(err, "the values of this block were")
-	return p.withHint("continue from there, ?from=%d, or ask a node that keeps more blocks", p.first)
-}
-
-// pruned begins with what was pruned, and its verb.
-func (s *Server) pruned(err error, what string) *problem {
-	gap, named := errors.AsType[logstore.GapError](err)
-	if !named {
-		gap.Last = s.source.First() - 1
-	}
-	p := problemf(http.StatusGone, "%s pruned on this node; the first available block is %d", what, gap.Last+1)
-	if gap.First > 1 {
-		p = problemf(http.StatusGone, "%s pruned before this node could copy blocks %d to %d; its log continues with block %d", what, gap.First, gap.Last, gap.Last+1)
-	}
-	p.first = gap.Last + 1
-	return p.withCode(api.CodePruned)
-}
-
-// fail answers a request with an error. If the client seems to have gone, it does nothing.
-func (s *Server) fail(w *reply, r *http.Request, err error) {
-	p := s.explain(err)
-	switch {
-	case p != nil:
-	case errors.Is(context.Cause(r.Context()), errStopping):
-		p = stopping()
-	case r.Context().Err() != nil:
-		return
-	case w.broken:
-		panic(http.ErrAbortHandler)
-	default:
-		s.log.Error("api request failed", "request", w.id, "method", r.Method, "path", short(r.URL.Path), "err", err)
-		p = problemf(http.StatusInternalServerError, "internal error").withHint("the reason is in the node's log")
-	}
+// answerProblem answers with an error. If the answer has begun, it aborts the handler.
+func answerProblem(w *reply, p *problem) {
 	if w.taken {
 		p = p.inDoubt()
 	}
-	if p.reason != "" {
-		s.refused.count(p.reason, w.client)
-	}
+	w.countRefusal(p)
 	if w.status != 0 {
 		panic(http.ErrAbortHandler) // it is too late for an error, so cut off the answer
 	}
@@ -297,6 +136,14 @@ func answerWith(w http.ResponseWriter, status int, body []byte) {
 	w.WriteHeader(status)
 	// If writing fails, the client has gone, and net/http closes the connection.
 	_, _ = w.Write(body)
+}
+
+// answerText writes a complete answer of any type.
+func answerText(w *reply, status int, kind string, text []byte) {
+	setHeaders(w, kind)
+	w.Header().Set("Content-Length", strconv.Itoa(len(text)))
+	w.WriteHeader(status)
+	_, _ = w.Write(text) // an error means that the client has gone
 }
 
 // Values of headers that all answers share. Nobody writes into them: [http.Header] replaces values, and

@@ -16,8 +16,8 @@ import (
 )
 
 // postStatement takes a value like postValue, and says for this node that the topic is this value.
-func (s *Server) postStatement(w *reply, r *http.Request) error {
-	body, err := s.readValue(w, r)
+func (s *votesService) postStatement(w *reply, r *http.Request) error {
+	body, err := readValue(w, r, s.bodies, s.node.Limits().MaxValue)
 	defer body.cost.release()
 	if err != nil {
 		return err
@@ -36,7 +36,7 @@ func (s *Server) postStatement(w *reply, r *http.Request) error {
 	if _, err := queryWait(r); err != nil {
 		return err
 	}
-	err = refusedStatement(name, s.conf.Node.Attest(name, body.payload))
+	err = refusedStatement(name, s.node.Attest(name, body.payload))
 	if w.taken = s.mayHaveActed(err); err != nil {
 		return err
 	}
@@ -63,17 +63,17 @@ func refusedStatement(name string, err error) error {
 
 // getAttestation returns what the nodes say on a topic. If the request asks for it, it first waits
 // for a certificate.
-func (s *Server) getAttestation(w *reply, r *http.Request) error {
+func (s *votesService) getAttestation(w *reply, r *http.Request) error {
 	wait, err := queryWait(r)
 	if err != nil {
 		return err
 	}
-	name, look := r.PathValue("name"), s.conf.Node.Attestation
+	name, look := r.PathValue("name"), s.node.Attestation
 	if wait > 0 {
-		look = s.conf.Node.WaitAttestation
+		look = s.node.WaitAttestation
 	}
 	var st attester.Attestation
-	err = s.waitAtMost(w, r, cmp.Or(wait, maxWait), func(ctx context.Context) (err error) {
+	err = s.watchers.waitAtMost(w, r, cmp.Or(wait, maxWait), func(ctx context.Context) (err error) {
 		st, err = look(ctx, name)
 		return err
 	})
@@ -83,7 +83,7 @@ func (s *Server) getAttestation(w *reply, r *http.Request) error {
 	if err != nil {
 		return refusedStatement(name, err)
 	}
-	now, err := s.status(r.Context())
+	now, err := inTime(r.Context(), s.node.Status)
 	if err != nil {
 		return err
 	}

@@ -18,8 +18,20 @@ import (
 	"abad/internal/log/logstore"
 )
 
+// beaconService serves beacons, also to drand's clients.
+type beaconService struct {
+	source   Source
+	watchers *quota
+	others   *quota
+}
+
+// newBeaconService takes the quotas of requests that wait, and of short ones.
+func newBeaconService(source Source, watchers, others *quota) *beaconService {
+	return &beaconService{source: source, watchers: watchers, others: others}
+}
+
 // getBeacons returns stored beacons. It also works where the other nodes are gone: these sign pruned ones only while the client waits.
-func (s *Server) getBeacons(w *reply, r *http.Request) error {
+func (s *beaconService) getBeacons(w *reply, r *http.Request) error {
 	q, err := query(r, "from", "to", "wait")
 	if err != nil {
 		return err
@@ -40,7 +52,7 @@ func (s *Server) getBeacons(w *reply, r *http.Request) error {
 		return err
 	}
 	var resigned map[uint64][]byte
-	if err := s.waitAtMost(w, r, wait, func(ctx context.Context) error {
+	if err := s.watchers.waitAtMost(w, r, wait, func(ctx context.Context) error {
 		if resigned = s.source.ResignBeacons(ctx, from, to); resigned != nil {
 			return nil
 		}
@@ -48,7 +60,7 @@ func (s *Server) getBeacons(w *reply, r *http.Request) error {
 	}); err != nil {
 		return err
 	}
-	reserved, err := s.admitReader(w, s.others, "too many requests are in progress on this node")
+	reserved, err := s.others.admitReader(w, manyRequests)
 	if err != nil {
 		return err
 	}
@@ -69,7 +81,7 @@ func (s *Server) getBeacons(w *reply, r *http.Request) error {
 }
 
 // getBeacon returns the newest public randomness.
-func (s *Server) getBeacon(r *http.Request) (any, error) {
+func (s *beaconService) getBeacon(r *http.Request) (any, error) {
 	height, err := s.newestHeight(r)
 	if err != nil {
 		return nil, err
@@ -79,7 +91,7 @@ func (s *Server) getBeacon(r *http.Request) (any, error) {
 
 // newestHeight returns a block after which no beacon was public when the request came. A copy that lags would otherwise pass off
 // an old beacon as the latest, and a public one as yet to come.
-func (s *Server) newestHeight(r *http.Request) (uint64, error) {
+func (s *beaconService) newestHeight(r *http.Request) (uint64, error) {
 	if height, is := freshAt(r); is {
 		return height, nil
 	}
@@ -93,7 +105,7 @@ func (s *Server) newestHeight(r *http.Request) (uint64, error) {
 }
 
 // beacon returns the beacon of a block.
-func (s *Server) beacon(r *http.Request, height uint64) (any, error) {
+func (s *beaconService) beacon(r *http.Request, height uint64) (any, error) {
 	if height == 0 {
 		return nil, problemf(http.StatusNotFound, "there is no beacon yet").withHint("every block produces one; submit a value")
 	}
@@ -110,7 +122,7 @@ func (s *Server) beacon(r *http.Request, height uint64) (any, error) {
 	return s.beaconDocument(height, sig), nil
 }
 
-func (s *Server) beaconDocument(height uint64, sig []byte) api.Beacon {
+func (s *beaconService) beaconDocument(height uint64, sig []byte) api.Beacon {
 	return api.Beacon{Round: s.source.Round(height), Randomness: coin.Randomness(sig).String(), Signature: hex.EncodeToString(sig)}
 }
 
@@ -147,7 +159,7 @@ func withChain(r *http.Request) *http.Request {
 }
 
 // chain describes the beacons in the format of drand's HTTP API.
-func (s *Server) chain(seed bft.Hash) api.Chain {
+func (s *beaconService) chain(seed bft.Hash) api.Chain {
 	key := s.source.PublicKey()
 	return api.Chain{
 		PublicKey: hex.EncodeToString(key), Period: drandPeriod,
@@ -168,8 +180,8 @@ func chainHash(period uint32, genesis uint64, key []byte, seed bft.Hash, beacon 
 }
 
 // ownChain returns 404 if the path names another chain. The cluster's id is the seed of the chain.
-func (s *Server) ownChain(r *http.Request) (api.Chain, error) {
-	st, err := s.status(r.Context())
+func (s *beaconService) ownChain(r *http.Request) (api.Chain, error) {
+	st, err := inTime(r.Context(), s.source.Status)
 	if err != nil {
 		return api.Chain{}, err
 	}
@@ -181,7 +193,7 @@ func (s *Server) ownChain(r *http.Request) (api.Chain, error) {
 }
 
 // getChains lists the only chain.
-func (s *Server) getChains(r *http.Request) (any, error) {
+func (s *beaconService) getChains(r *http.Request) (any, error) {
 	c, err := s.ownChain(r)
 	if err != nil {
 		return nil, err
@@ -191,7 +203,7 @@ func (s *Server) getChains(r *http.Request) (any, error) {
 
 // getBeaconHealth returns the current round. It is never late, because no round is due by the
 // clock.
-func (s *Server) getBeaconHealth(r *http.Request) (any, error) {
+func (s *beaconService) getBeaconHealth(r *http.Request) (any, error) {
 	if _, err := s.ownChain(r); err != nil {
 		return nil, err
 	}
@@ -203,7 +215,7 @@ func (s *Server) getBeaconHealth(r *http.Request) (any, error) {
 	return api.BeaconHealth{Current: newest, Expected: newest}, nil
 }
 
-func (s *Server) getChain(r *http.Request) (any, error) {
+func (s *beaconService) getChain(r *http.Request) (any, error) {
 	c, err := s.ownChain(r)
 	if r.PathValue("chain") != thisChain {
 		return c, err
@@ -214,7 +226,7 @@ func (s *Server) getChain(r *http.Request) (any, error) {
 	}{Chain: c}, err
 }
 
-func (s *Server) getRound(w *reply, r *http.Request) error {
+func (s *beaconService) getRound(w *reply, r *http.Request) error {
 	if _, err := s.ownChain(r); err != nil {
 		return err
 	}
@@ -227,12 +239,12 @@ func (s *Server) getRound(w *reply, r *http.Request) error {
 		return problemf(http.StatusNotFound, "no block has round %d", round).withHint("round numbers jump at a forced restart: start again from the latest round")
 	}
 	if last := s.source.Height(); r.PathValue("chain") == thisChain && height > last && height <= last+nearRounds {
-		err := s.waitAtMost(w, r, roundWait, func(ctx context.Context) error { return s.source.WaitHeight(ctx, height) })
+		err := s.watchers.waitAtMost(w, r, roundWait, func(ctx context.Context) error { return s.source.WaitHeight(ctx, height) })
 		if err != nil {
 			return err
 		}
 	}
-	return s.counted("", func(w *reply, r *http.Request) error {
+	return counted(s.others, func(w *reply, r *http.Request) error {
 		if round == 0 || height > s.source.Height() {
 			newest, err := s.newestHeight(r)
 			if err != nil {

@@ -16,7 +16,7 @@ import (
 	"abad/ledger"
 )
 
-func (s *Server) getBlock(w *reply, r *http.Request) error {
+func (s *logService) getBlock(w *reply, r *http.Request) error {
 	q, err := query(r, "certificate")
 	if err != nil {
 		return err
@@ -86,7 +86,7 @@ func certificateDocument(c ledger.Certificate) *api.Certificate {
 	return document
 }
 
-func (s *Server) getCertificate(r *http.Request) (any, error) {
+func (s *logService) getCertificate(r *http.Request) (any, error) {
 	height, err := strconv.ParseUint(r.PathValue("height"), 10, 64)
 	if err != nil {
 		return nil, problemf(http.StatusBadRequest, "%q is not a height", short(r.PathValue("height")))
@@ -121,9 +121,14 @@ func maxFollowers() int64 { return int64(max(4, min(16, usableMemory()/4/batch.M
 
 const manyFollowers = "too many followers and backups are reading this node's log"
 
+// admitFollower gives a request a place among the followers and backups. The caller must release it.
+func (s *logService) admitFollower(w *reply) (*reservation, error) {
+	return s.followers.admitReader(w, manyFollowers)
+}
+
 // getBlocks sends a follower the next blocks with everything in them, see package follow. It
 // verifies all of it.
-func (s *Server) getBlocks(w *reply, r *http.Request) error {
+func (s *logService) getBlocks(w *reply, r *http.Request) error {
 	q, err := query(r, "from", "values", "wait")
 	if err != nil {
 		return err
@@ -140,10 +145,10 @@ func (s *Server) getBlocks(w *reply, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	if err := s.waitAtMost(w, r, wait, func(ctx context.Context) error { return s.source.WaitCertificate(ctx, from) }); err != nil {
+	if err := s.watchers.waitAtMost(w, r, wait, func(ctx context.Context) error { return s.source.WaitCertificate(ctx, from) }); err != nil {
 		return err
 	}
-	reserved, err := s.admitReader(w, s.followers, manyFollowers)
+	reserved, err := s.admitFollower(w)
 	if err != nil {
 		return err
 	}

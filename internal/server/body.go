@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"io"
-	"mime"
 	"net/http"
 	"os"
 	"strings"
@@ -12,105 +11,22 @@ import (
 	"sync/atomic"
 	"time"
 
-	"abad/batch"
 	"abad/internal/base/pace"
 	"abad/internal/base/text"
 )
-
-// A JSON body can be this much longer than its value. base64 turns 3 bytes into 4, and an encoder
-// that escapes everything but ASCII turns a letter of 2 bytes into 6. There are also names, an id
-// and some white space.
-const (
-	jsonSpelling = 3
-	jsonAround   = 4 << 10
-)
-
-// jsonCopies is how many copies of a JSON body are in memory while it is decoded, apart from the
-// body itself: the decoder's buffer, the string and the payload.
-const jsonCopies = 3
-
-// largestCost is the most that one submission can take from Server.bodies.
-func largestCost(maxValue int) int64 {
-	return (1 + jsonCopies) * (int64(maxValue)*jsonSpelling + jsonAround + 1)
-}
 
 // firstRead is the size of the buffer before the first byte arrives. It grows by doubling, so no
 // client takes more than twice what it has sent.
 const firstRead = 4 << 10
 
-// submission is a value as it was sent.
-type submission struct {
+// wholeBody is a body in memory.
+type wholeBody struct {
 	payload []byte
-	id      *batch.ValueID // nil: none
-	cost    *incomingBody  // its share of Server.bodies; the caller must release it
+	cost    *incomingBody // its share of [incomingBodies]; the caller must release it
 }
 
-// readValue reads a submission, raw or as JSON.
-func (s *Server) readValue(w *reply, r *http.Request) (submission, error) {
-	isJSON, err := contentType(r.Header)
-	if err != nil {
-		return submission{}, err
-	}
-	limit := int64(s.conf.Node.Limits().MaxValue)
-	over := func() error { return overLimit(int(limit)) }
-	if !isJSON {
-		return s.readBody(w, r, limit, over)
-	}
-	longest := limit*jsonSpelling + jsonAround
-	b, err := s.readBody(w, r, longest, func() error {
-		return problemf(http.StatusRequestEntityTooLarge, "the JSON body is over %d bytes, and a value has at most %d", longest, limit).
-			withHint("send the bytes as they are, with Content-Type application/octet-stream")
-	})
-	if err != nil {
-		return b, err
-	}
-	if !b.cost.claim(r.Context(), jsonCopies*int64(len(b.payload))) {
-		return b, s.bodies.full(manyBytes)
-	}
-	b.payload, b.id, err = bodyForm.parse(b.payload)
-	if err == nil && int64(len(b.payload)) > limit {
-		err = over()
-	}
-	return b, err
-}
-
-func overLimit(maxValue int) error {
-	return problemf(http.StatusRequestEntityTooLarge, "the value is over the limit of %d bytes", maxValue).withHint(largeHint)
-}
-
-const largeHint = "split it; the limit is max_value in /v1/status"
-
+// manyBytes says that there is no room for a body.
 const manyBytes = "too many request bytes are in flight on this node"
-
-// contentType reports whether a body is JSON. It refuses types whose bytes the sender surely does
-// not want in the log as they are. A form with its default type counts as raw, because `curl -d`
-// sends that.
-func contentType(h http.Header) (isJSON bool, err error) {
-	if err := checkCoding(h); err != nil {
-		return false, err
-	}
-	given := h.Get("Content-Type")
-	if given == "" || given == "application/octet-stream" {
-		return false, nil
-	}
-	kind, params, err := mime.ParseMediaType(given)
-	if err != nil {
-		return false, problemf(http.StatusUnsupportedMediaType, "Content-Type %q is malformed", short(given)).
-			withHint("use application/octet-stream or application/json")
-	}
-	if strings.HasPrefix(kind, "multipart/") {
-		return false, problemf(http.StatusUnsupportedMediaType, "a multipart form is not a value").
-			withHint("send the raw bytes: curl --data-binary @file")
-	}
-	if kind != "application/json" && !strings.HasSuffix(kind, "+json") {
-		return false, nil
-	}
-	if charset := params["charset"]; charset != "" && !strings.EqualFold(charset, "utf-8") {
-		return false, problemf(http.StatusUnsupportedMediaType, "JSON in %q is not supported", short(charset)).
-			withHint("JSON is UTF-8 (RFC 8259, section 8.1)")
-	}
-	return true, nil
-}
 
 // checkCoding refuses a compressed body. Its size in memory would be unknown.
 func checkCoding(h http.Header) error {
@@ -125,21 +41,21 @@ func checkCoding(h http.Header) error {
 
 // readBody reads a body of at most size bytes. Its buffer grows as the bytes arrive. If the body is
 // longer, it returns the error of over.
-func (s *Server) readBody(w *reply, r *http.Request, size int64, over func() error) (b submission, err error) {
+func (bs *incomingBodies) readBody(w *reply, r *http.Request, size int64, over func() error) (b wholeBody, err error) {
 	if err := checkCoding(r.Header); err != nil {
 		return b, err
 	}
 	if r.ContentLength > size {
 		return b, over() // do not read it: a client that asks first (100-continue) need not send it
 	}
-	b.cost = s.bodies.begin(w)
+	b.cost = bs.begin(w)
 	room := min(firstRead, size+1)
 	if r.ContentLength >= 0 {
 		room = min(room, r.ContentLength+1) // one more byte, to see the end
 	}
 	for {
 		if !b.cost.claim(r.Context(), room) {
-			return b, s.bodies.full(manyBytes)
+			return b, bs.full(manyBytes)
 		}
 		grown := make([]byte, len(b.payload), int64(len(b.payload))+room)
 		copy(grown, b.payload)
@@ -200,6 +116,8 @@ const (
 	slowBody = 32 << 10
 	// slowAfter is how long a body has to get up to speed.
 	slowAfter = time.Second
+	// cutPause is how long a body that was cut off has to give its room back.
+	cutPause = 20 * time.Millisecond
 )
 
 // incomingBodies are the request bodies being received. If there is no room for a new one, the
@@ -221,6 +139,7 @@ type incomingBody struct {
 	of    *incomingBodies
 }
 
+// newIncomingBodies returns room for limit bytes of all clients together.
 func newIncomingBodies(limit int64) *incomingBodies {
 	return &incomingBodies{quota: newQuota("bodies", limit), all: map[*incomingBody]struct{}{}}
 }
@@ -237,7 +156,7 @@ func (bs *incomingBodies) add(room reservation, in io.Reader, cut func()) *incom
 
 // begin registers the body of a request.
 func (bs *incomingBodies) begin(w *reply) *incomingBody {
-	return bs.add(reservation{of: bs.quota, client: w.client}, &w.body, func() { _ = w.SetReadDeadline(time.Now()) })
+	return bs.add(bs.reserveUnserved(w.client), &w.body, func() { _ = w.SetReadDeadline(time.Now()) })
 }
 
 func (b *incomingBody) Read(p []byte) (int, error) {
@@ -268,7 +187,7 @@ func (b *incomingBody) claim(ctx context.Context, n int64) bool {
 		if !b.of.cutSlowest(b) {
 			return false
 		}
-		if pace.Sleep(ctx, busyPause) != nil {
+		if pace.Sleep(ctx, cutPause) != nil {
 			return false
 		}
 	}

@@ -61,7 +61,7 @@ type tokenBudgets struct {
 }
 
 // enqueue gives the node as many values as the client's budget allows. Like the node's, it may end in the last of them.
-func (t *tokenBudgets) enqueue(to Node, client string, came time.Time, vs []batch.Value) (Ticket, error) {
+func (t *tokenBudgets) enqueue(to submitNode, client string, came time.Time, vs []batch.Value) (Ticket, error) {
 	if !strings.HasPrefix(client, tokenClient) {
 		return enqueueAt(to, came, vs)
 	}
@@ -139,7 +139,7 @@ func (p parts) add(client string, bytes, used int64) {
 	p[client] += float64(bytes) / all
 }
 
-func enqueueAt(to Node, came time.Time, vs []batch.Value) (Ticket, error) {
+func enqueueAt(to submitNode, came time.Time, vs []batch.Value) (Ticket, error) {
 	ticket, err := to.Enqueue(came, vs...)
 	if errors.Is(err, mempool.ErrBudget) {
 		err = overdraft{err, to.Budget().Wait}

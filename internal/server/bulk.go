@@ -46,7 +46,7 @@ type bulkLine struct {
 
 // postBulk takes many values in JSON Lines, and answers each line. It reads the whole body first, because many
 // clients read nothing before they have sent everything. So a request that is cut off, or is too long, submits nothing.
-func (s *Server) postBulk(w *reply, r *http.Request) error {
+func (s *submitService) postBulk(w *reply, r *http.Request) error {
 	wait, err := queryPatience(r)
 	if err != nil {
 		return err
@@ -58,7 +58,7 @@ func (s *Server) postBulk(w *reply, r *http.Request) error {
 	}
 	b.cost = cost
 	reserved := s.waiting.reserve(w)
-	if !reserved.acquire(int64(min(1+(len(b.lines)-1)/linesPerPlace, s.conf.Limits.Waiting))) {
+	if !reserved.acquire(int64(min(1+(len(b.lines)-1)/linesPerPlace, int(s.waiting.Limit/2)))) { // half is what one client may have
 		return s.waiting.full(manyWait)
 	}
 	defer reserved.release()
@@ -81,7 +81,7 @@ func (s *Server) postBulk(w *reply, r *http.Request) error {
 
 // submitBulk gives the values to the node, and waits for room until patient ends. An error that is not about a value
 // holds for all later lines too. If the node has taken no value before, it is that of the request.
-func (s *Server) submitBulk(patient context.Context, w *reply, r *http.Request, b *bulk) error {
+func (s *submitService) submitBulk(patient context.Context, w *reply, r *http.Request, b *bulk) error {
 	began := time.Now()
 	for i, due, most := 0, 0, streamPiece; i < len(b.lines); {
 		if b.lines[i].why != nil {
@@ -113,7 +113,7 @@ func (s *Server) submitBulk(patient context.Context, w *reply, r *http.Request, 
 		} else if !w.taken {
 			return why
 		} else {
-			s.refuseRest(w, b.lines[i:], why)
+			refuseRest(w, b.lines[i:], why)
 			return nil
 		}
 		// A value that is known or refused is answered alone, and must not cost a look at all the others.
@@ -131,9 +131,9 @@ func (b *bulk) alike(i int) []batch.Value {
 	return b.values[i:end]
 }
 
-// submitPatiently is [Server.submit], but tries a full node again until patient ends. It does not wait for a budget,
+// submitPatiently is [submitService.submit], but tries a full node again until patient ends. It does not wait for a budget,
 // which can take hours.
-func (s *Server) submitPatiently(patient context.Context, w *reply, r *http.Request, b *bulk, own bool, vs []batch.Value) (Ticket, error) {
+func (s *submitService) submitPatiently(patient context.Context, w *reply, r *http.Request, b *bulk, own bool, vs []batch.Value) (Ticket, error) {
 	submit := func() (Ticket, error) { return s.submit(r.Context(), sender{w.client, byBulk}, b.came, own, vs...) }
 	for {
 		ticket, err := submit()
@@ -146,16 +146,14 @@ func (s *Server) submitPatiently(patient context.Context, w *reply, r *http.Requ
 		if err := pace.Sleep(patient, busyPause); err != nil {
 			return nil, err
 		}
-		if err := w.body.lease.holds(); err != nil {
+		if err := w.holds(); err != nil {
 			return nil, err
 		}
 	}
 }
 
-func (s *Server) refuseRest(w *reply, lines []bulkLine, why *problem) {
-	if why.reason != "" {
-		s.refused.count(why.reason, w.client)
-	}
+func refuseRest(w *reply, lines []bulkLine, why *problem) {
+	w.countRefusal(why)
 	for i := range lines {
 		if lines[i].why == nil {
 			lines[i].why = why
@@ -164,7 +162,7 @@ func (s *Server) refuseRest(w *reply, lines []bulkLine, why *problem) {
 }
 
 // explainLine returns what to tell of a line, or an error if the client has gone or has lost its right.
-func (s *Server) explainLine(w *reply, r *http.Request, err error) (*problem, error) {
+func (s *submitService) explainLine(w *reply, r *http.Request, err error) (*problem, error) {
 	switch cause := context.Cause(r.Context()); {
 	case errors.Is(cause, errStopping):
 		return stopping(), nil
@@ -182,7 +180,7 @@ func (s *Server) explainLine(w *reply, r *http.Request, err error) (*problem, er
 
 // answerBulk answers the lines in order. Values that are in no block when patient ends are pending once they are on the
 // disk. If patient is nil, no value waits for its block.
-func (s *Server) answerBulk(patient context.Context, w *reply, r *http.Request, b *bulk) error {
+func (s *submitService) answerBulk(patient context.Context, w *reply, r *http.Request, b *bulk) error {
 	var storing context.Context // from the first pending value on
 	out := make([]byte, 0, min(len(b.lines)*receiptSize, bulkPiece+receiptSize))
 	for i := range b.lines {
@@ -223,7 +221,7 @@ func (s *Server) answerBulk(patient context.Context, w *reply, r *http.Request, 
 }
 
 // appendLine appends an [api.LineAnswer].
-func (s *Server) appendLine(out []byte, line *bulkLine, receipt mempool.Receipt, pending bool) []byte {
+func (s *submitService) appendLine(out []byte, line *bulkLine, receipt mempool.Receipt, pending bool) []byte {
 	if line.why == nil && !pending {
 		out = append(strconv.AppendInt(append(out, `{"line":`...), int64(line.number), 10), ',')
 		return append(appendReceiptMembers(out, line.id, receipt, s.sealedState(receipt, line.sealed)), '}', '\n')

@@ -26,7 +26,8 @@ const splitHint = "nothing was submitted; send the lines in several requests"
 type bulkReader struct {
 	*bulk
 	ctx      context.Context
-	node     Node
+	node     submitNode
+	bodies   *incomingBodies
 	cost     *incomingBody
 	key      *batch.ValueID // of the request; nil: none
 	own      bool           // see [ownIDs]
@@ -38,8 +39,8 @@ type bulkReader struct {
 }
 
 // readBulk reads a whole body of JSON Lines. The caller must release the incomingBody.
-func (s *Server) readBulk(w *reply, r *http.Request) (_ *bulk, _ *incomingBody, err error) {
-	in := bulkReader{bulk: new(bulk), ctx: r.Context(), node: s.conf.Node, maxValue: s.conf.Node.Limits().MaxValue}
+func (s *submitService) readBulk(w *reply, r *http.Request) (_ *bulk, _ *incomingBody, err error) {
+	in := bulkReader{bulk: new(bulk), ctx: r.Context(), node: s.node, bodies: s.bodies, maxValue: s.node.Limits().MaxValue}
 	if in.key, err = headerID(r); err != nil {
 		return nil, nil, err
 	}
@@ -84,8 +85,8 @@ func (in *bulkReader) read() error {
 
 // claim reserves memory. A request that would not get it even from an idle node is too large.
 func (in *bulkReader) claim(bytes int) error {
-	switch bodies := in.cost.of; {
-	case in.cost.n+int64(bytes) > bodies.Limit/2:
+	switch bodies := in.bodies; {
+	case in.cost.held()+int64(bytes) > bodies.Limit/2:
 		return problemf(http.StatusRequestEntityTooLarge, "the lines need more than the %d bytes of memory that this node has for a client", bodies.Limit/2).withHint(splitHint)
 	case !in.cost.claim(in.ctx, int64(bytes)):
 		return bodies.full(manyBytes)

@@ -200,6 +200,3 @@ func connOf(r *http.Request) *conn {
 	c, _ := r.Context().Value(connKey{}).(*conn)
 	return c
 }
-
-// tokenClient and a token's name are a client. All others are known by [access.Origin].
-const tokenClient = "token "

@@ -5,21 +5,19 @@ import (
 	"encoding/hex"
 	"errors"
 	"net/http"
-	"strings"
 	"time"
-
-	"abad/internal/node/outcomes"
-	"abad/internal/node/spelling"
 
 	"abad/aba"
 	"abad/api"
 	"abad/bft"
+	"abad/internal/node/outcomes"
+	"abad/internal/node/spelling"
 	"abad/internal/protocol/decision"
 	"abad/internal/protocol/handover"
 )
 
 // postVote casts this node's vote. The vote is durable before the answer.
-func (s *Server) postVote(w *reply, r *http.Request) error {
+func (s *votesService) postVote(w *reply, r *http.Request) error {
 	wait, err := queryWait(r)
 	if err != nil {
 		return err
@@ -29,7 +27,7 @@ func (s *Server) postVote(w *reply, r *http.Request) error {
 		return err
 	}
 	name := r.PathValue("name")
-	err = s.refusedVote(r.Context(), name, s.conf.Node.Vote(r.Context(), name, *in.Vote))
+	err = s.refusedVote(r.Context(), name, s.node.Vote(r.Context(), name, *in.Vote))
 	if w.taken = s.mayHaveActed(err); err != nil {
 		return err
 	}
@@ -37,7 +35,7 @@ func (s *Server) postVote(w *reply, r *http.Request) error {
 }
 
 // refusedVote explains why a vote does not count, and which vote does.
-func (s *Server) refusedVote(ctx context.Context, name string, err error) error {
+func (s *votesService) refusedVote(ctx context.Context, name string, err error) error {
 	if voted, is := errors.AsType[handover.VotedError](err); is {
 		return problemf(http.StatusConflict, "this node has voted %s on %q in an earlier era", yesNo(voted.Earlier), name).withCode(api.CodeAlreadySaid).
 			withHint("a vote is final: vote %s again, or use another name", yesNo(voted.Earlier))
@@ -53,7 +51,7 @@ func (s *Server) refusedVote(ctx context.Context, name string, err error) error 
 	if !errors.Is(err, decision.ErrVoted) && !errors.Is(err, decision.ErrDecided) {
 		return refusedDecision(name, err)
 	}
-	st, known := s.conf.Node.Decision(ctx, name)
+	st, known := s.node.Decision(ctx, name)
 	if known != nil {
 		return known
 	}
@@ -88,7 +86,7 @@ func refusedDecision(name string, err error) error {
 	return err
 }
 
-func (s *Server) getDecision(w *reply, r *http.Request) error {
+func (s *votesService) getDecision(w *reply, r *http.Request) error {
 	wait, err := queryWait(r)
 	if err != nil {
 		return err
@@ -98,18 +96,18 @@ func (s *Server) getDecision(w *reply, r *http.Request) error {
 
 // answerDecision returns the state of a decision. If the request asks for it, it first waits for
 // the decision.
-func (s *Server) answerDecision(w *reply, r *http.Request, name string, wait time.Duration) error {
+func (s *votesService) answerDecision(w *reply, r *http.Request, name string, wait time.Duration) error {
 	if err := spelling.Check(name); err != nil {
 		return refusedDecision(name, err)
 	}
-	err := s.waitAtMost(w, r, wait, func(ctx context.Context) error {
-		_, err := s.conf.Node.WaitDecision(ctx, name)
+	err := s.watchers.waitAtMost(w, r, wait, func(ctx context.Context) error {
+		_, err := s.node.WaitDecision(ctx, name)
 		return err
 	})
 	if err != nil {
 		return refusedDecision(name, err)
 	}
-	st, err := s.conf.Node.Decision(r.Context(), name)
+	st, err := s.node.Decision(r.Context(), name)
 	if err != nil {
 		return refusedDecision(name, err)
 	}
@@ -122,20 +120,12 @@ func (s *Server) answerDecision(w *reply, r *http.Request, name string, wait tim
 	return nil
 }
 
-// nameAsAsked returns the name for an answer. Released clients in Go refuse an answer with another spelling than their own.
-func nameAsAsked(r *http.Request, name string) string {
-	if strings.HasPrefix(r.UserAgent(), "Go-http-client/") {
-		return r.PathValue("name")
-	}
-	return name
-}
-
 const (
 	pageDecisions    = 100
 	maxPageDecisions = 1000 // about half a megabyte
 )
 
-func (s *Server) listDecisions(w *reply, r *http.Request) error {
+func (s *votesService) listDecisions(w *reply, r *http.Request) error {
 	q, err := query(r, "from", "limit")
 	if err != nil {
 		return err
@@ -148,7 +138,7 @@ func (s *Server) listDecisions(w *reply, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	list, total, err := s.conf.Node.Decisions(r.Context(), from, max(1, min(limit, maxPageDecisions)))
+	list, total, err := s.node.Decisions(r.Context(), from, max(1, min(limit, maxPageDecisions)))
 	if err != nil {
 		return err
 	}
@@ -164,7 +154,7 @@ func (s *Server) listDecisions(w *reply, r *http.Request) error {
 }
 
 // pruneDecision deletes a certified decision.
-func (s *Server) pruneDecision(w *reply, r *http.Request) error {
+func (s *votesService) pruneDecision(w *reply, r *http.Request) error {
 	if _, err := query(r); err != nil {
 		return err
 	}
@@ -172,13 +162,13 @@ func (s *Server) pruneDecision(w *reply, r *http.Request) error {
 	if err := spelling.Check(name); err != nil {
 		return refusedDecision(name, err)
 	}
-	st, err := s.conf.Node.Decision(r.Context(), name)
+	st, err := s.node.Decision(r.Context(), name)
 	if err == nil && len(st.Certificate) == 0 {
 		return problemf(http.StatusConflict, "decision %q is not yet made and certified on this node", name).withCode(api.CodeUncertified).
 			withHint("an open decision cannot be pruned: this node may have to finish it")
 	}
 	if err == nil {
-		err = s.conf.Node.PruneDecision(r.Context(), name)
+		err = s.node.PruneDecision(r.Context(), name)
 		w.taken = s.mayHaveActed(refusedDecision(name, err))
 	}
 	if err != nil {
@@ -196,9 +186,9 @@ type cluster struct {
 	keyIn  func(era uint64) []byte
 }
 
-func (s *Server) identity(ctx context.Context) (cluster, error) {
-	st, err := s.status(ctx)
-	return cluster{st.Cluster, st.Nodes - st.Faulty, s.source.KeyIn}, err
+func (s *votesService) identity(ctx context.Context) (cluster, error) {
+	st, err := inTime(ctx, s.node.Status)
+	return cluster{st.Cluster, st.Nodes - st.Faulty, s.node.KeyIn}, err
 }
 
 func (c cluster) document(st decision.Status) api.Decision {

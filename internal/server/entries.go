@@ -17,7 +17,7 @@ import (
 )
 
 // postEntry appends one entry, as it is in the log or as ssh-keygen signs it. One that does not count is an error.
-func (s *Server) postEntry(w *reply, r *http.Request) error {
+func (s *submitService) postEntry(w *reply, r *http.Request) error {
 	name, err := pathTopic(r)
 	if err != nil {
 		return err
@@ -52,7 +52,7 @@ func (s *Server) postEntry(w *reply, r *http.Request) error {
 }
 
 // postEntries appends several entries in their order.
-func (s *Server) postEntries(w *reply, r *http.Request) error {
+func (s *submitService) postEntries(w *reply, r *http.Request) error {
 	receipts, err := s.appendEntries(w, r, func(body []byte) (entries []*topic.Signed, after uint64, err error) {
 		var request api.Append
 		if bytes.Count(body, []byte{','}) > api.MaxEntries { // before each takes memory
@@ -80,8 +80,8 @@ func (s *Server) postEntries(w *reply, r *http.Request) error {
 }
 
 // appendEntries reads the entries of a request, and waits for their receipts. When the time is up, some are pending.
-func (s *Server) appendEntries(w *reply, r *http.Request, parse func([]byte) (_ []*topic.Signed, after uint64, _ error)) ([]api.TopicReceipt, error) {
-	t, maxValue := s.source.Topics(), s.conf.Node.Limits().MaxValue
+func (s *submitService) appendEntries(w *reply, r *http.Request, parse func([]byte) (_ []*topic.Signed, after uint64, _ error)) ([]api.TopicReceipt, error) {
+	t, maxValue := s.node.Topics(), s.node.Limits().MaxValue
 	if _, err := query(r, "timeout"); err != nil {
 		return nil, err
 	}
@@ -90,7 +90,7 @@ func (s *Server) appendEntries(w *reply, r *http.Request, parse func([]byte) (_ 
 		return nil, err
 	}
 	longest := int64(2*max(maxValue, api.MaxOrdered) + jsonAround)
-	body, err := s.readBody(w, r, longest, func() error { return problemf(http.StatusRequestEntityTooLarge, "the body is over %d bytes", longest) })
+	body, err := s.bodies.readBody(w, r, longest, func() error { return problemf(http.StatusRequestEntityTooLarge, "the body is over %d bytes", longest) })
 	defer body.cost.release()
 	if err != nil {
 		return nil, err
@@ -119,7 +119,7 @@ func (s *Server) appendEntries(w *reply, r *http.Request, parse func([]byte) (_ 
 		w.taken = w.taken || err == nil
 		return ticket, err
 	}
-	receipts, err := t.Append(ctx, entries, after, topics.Log{NewID: s.conf.Node.NewID, Enqueue: enqueue})
+	receipts, err := t.Append(ctx, entries, after, topics.Log{NewID: s.node.NewID, Enqueue: enqueue})
 	switch {
 	case errors.Is(err, context.DeadlineExceeded) && r.Context().Err() == nil && !errors.Is(err, mempool.ErrLinksFull):
 		return receipts, nil

@@ -2,12 +2,12 @@ package server
 
 import (
 	"context"
+	"fmt"
 	"io"
 	"maps"
 	"net/http"
 	"net/http/httptest"
 	"slices"
-	"time"
 
 	"abad/internal/base/access"
 )
@@ -40,26 +40,14 @@ const (
 
 // InUse returns how many submissions, bytes and readers are in use.
 func (s *Server) InUse() [3]int64 {
-	return [3]int64{s.waiting.Used(), s.bodies.Used(), s.readers.Used()}
+	return [3]int64{s.waiting.Used(), s.bodies.Used(), s.reads.Readers().Used()}
 }
 
 // Kept returns the number of blocks in the cache, and their bytes.
-func (s *Server) Kept() (count, size int) {
-	s.reader.mu.Lock()
-	defer s.reader.mu.Unlock()
-	for _, k := range s.reader.kept {
-		size += k.size
-	}
-	return len(s.reader.kept), size
-}
+func (s *Server) Kept() (count, size int) { return s.reads.Cached() }
 
 // DropKept empties the cache, as other readers do.
-func (s *Server) DropKept() {
-	s.reader.mu.Lock()
-	defer s.reader.mu.Unlock()
-	clear(s.reader.kept)
-	s.reader.size = 0
-}
+func (s *Server) DropKept() { s.reads.DropCache() }
 
 // Paths returns the methods of each path.
 func (s *Server) Paths() map[string][]string {
@@ -79,9 +67,6 @@ func (s *Server) Answers() int64 { return s.answers.Used() }
 // Short returns the number of short requests in progress.
 func (s *Server) Short() int64 { return s.others.Used() }
 
-// ConnectionsFor returns how many connections this many files and bytes of memory allow.
-var ConnectionsFor = connectionsFor
-
 const (
 	StreamFlight  = streamFlight
 	SealedRate    = sealedRate
@@ -90,15 +75,18 @@ const (
 
 // ServeValues serves a stream of submissions without a connection.
 func (s *Server) ServeValues(ctx context.Context, body io.Reader) (answers []byte, err error) {
-	ctx, cancel := context.WithCancelCause(ctx)
-	defer cancel(nil)
-	st := s.newValueStream("test", cancel, body, func(time.Time) error { return nil })
-	err = st.run(ctx, func(piece []byte) error {
-		answers = append(answers, piece...)
-		return nil
-	})
-	return answers, err
+	w := duplex{httptest.NewRecorder()}
+	s.ServeHTTP(w, httptest.NewRequestWithContext(ctx, http.MethodPost, "http://localhost/v1/values/stream", body))
+	if w.Code != http.StatusOK {
+		return nil, fmt.Errorf("status %d: %s", w.Code, w.Body)
+	}
+	return w.Body.Bytes(), nil
 }
+
+// duplex records an answer that begins before the end of the request.
+type duplex struct{ *httptest.ResponseRecorder }
+
+func (duplex) EnableFullDuplex() error { return nil }
 
 // FreshPaths returns how many paths take ?fresh=true.
 func FreshPaths() int { return len(freshPaths) }

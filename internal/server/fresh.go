@@ -2,19 +2,8 @@ package server
 
 import (
 	"context"
-	"errors"
-	"fmt"
 	"net/http"
-	"time"
-
-	"abad/internal/log/fresh"
 )
-
-// freshTimeout is how long a fresh read may wait. It needs a round trip or two, unless too few nodes answer or the log
-// here is behind. Then the client is better off elsewhere.
-const freshTimeout = 5 * time.Second
-
-var errFreshTimeout = fmt.Errorf("timed out after %s", freshTimeout)
 
 // catchUp waits until something that lags behind the blocks has reached a height.
 type catchUp func(s *Server, ctx context.Context, height uint64) error
@@ -49,45 +38,17 @@ func (s *Server) waitOutcomes(ctx context.Context, height uint64) error {
 	return s.conf.Node.WaitOutcomes(ctx, height)
 }
 
-// takesFresh reports whether a request may have the parameter.
-func takesFresh(r *http.Request) bool {
-	_, takes := freshPaths[r.Pattern]
-	return takes && (r.Method == http.MethodGet || r.Method == http.MethodHead)
-}
-
-// freshKey is where the context of a request has the result of its fresh read.
-type freshKey struct{}
-
-// freshAt reports whether a request is a fresh read. Then the log had no block after height when it came, and the
-// source has that block.
-func freshAt(r *http.Request) (height uint64, is bool) {
-	height, is = r.Context().Value(freshKey{}).(uint64)
-	return height, is
-}
-
-// freshen holds a request with ?fresh=true until the source is up to date, and returns it for [freshAt].
+// freshen holds a request that may have the parameter, and has it, until the source is up to date.
 func (s *Server) freshen(w *reply, r *http.Request) (*http.Request, error) {
-	if r.URL.RawQuery == "" || !takesFresh(r) {
+	if r.URL.RawQuery == "" || r.Method != http.MethodGet && r.Method != http.MethodHead {
 		return r, nil
 	}
-	if wanted, err := parseTruth(r.URL.Query(), "fresh"); !wanted {
-		return r, err
+	switch rest, takes := freshPaths[r.Pattern]; {
+	case !takes:
+		return r, nil
+	case rest == nil:
+		return s.reads.freshen(w, r, nil)
+	default:
+		return s.reads.freshen(w, r, func(ctx context.Context, height uint64) error { return rest(s, ctx, height) })
 	}
-	reserved := s.watchers.reserve(w)
-	if !reserved.acquire(1) {
-		return r, s.watchers.full(manyWatch)
-	}
-	defer reserved.release()
-	ctx, cancel := context.WithTimeoutCause(r.Context(), freshTimeout, errFreshTimeout)
-	defer cancel()
-	height, err := s.source.Fresh(ctx)
-	if rest := freshPaths[r.Pattern]; err == nil && rest != nil {
-		if err = rest(s, ctx, height); errors.Is(err, errFreshTimeout) {
-			err = fmt.Errorf("%w: this node has block %d, but not yet its certificate or its outcomes: %w", fresh.ErrUnconfirmed, height, err)
-		}
-	}
-	if err != nil {
-		return r, err
-	}
-	return r.WithContext(context.WithValue(r.Context(), freshKey{}, height)), nil
 }

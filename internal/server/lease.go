@@ -7,7 +7,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	"abad/internal/base/access"
 	"abad/internal/base/pace"
 )
 
@@ -17,7 +16,7 @@ const leaseCheck = time.Second
 // lease is the right of a running request. It is checked again whenever the client has sent or would get something, so
 // nothing passes after a token is removed or a session has ended.
 type lease struct {
-	grant   func(*http.Request) (access.Grant, error) // by the present policy
+	check   leaseChecker
 	request *http.Request
 	topics  string
 	reads   bool // the answer has more than the result of the request's own deed
@@ -30,6 +29,10 @@ type lease struct {
 	first   *time.Timer
 }
 
+// leaseChecker authorizes a request again, by the present policy. topics are those of its [exchange]. An error ends the
+// right if it is a [problem].
+type leaseChecker func(r *http.Request, topics string) error
+
 // revoked is the cause with which a lease cancels its request. It does not unwrap: a call that it ends has not refused anything.
 type revoked struct{ *problem }
 
@@ -38,11 +41,7 @@ func (l *lease) holds() error {
 	if l == nil {
 		return nil
 	}
-	grant, err := l.grant(l.request)
-	if now := topicsOf(grant); err == nil && now != "" && now != l.topics {
-		err = problemf(http.StatusForbidden, "the permissions of token %q changed during this request", grant.Name).withHint("send it again")
-	}
-	p, lost := errors.AsType[*problem](err)
+	p, lost := errors.AsType[*problem](l.check(l.request, l.topics))
 	if !lost {
 		return nil
 	}
@@ -52,16 +51,15 @@ func (l *lease) holds() error {
 	return p
 }
 
-// withLease runs a handler for as long as its request has the role. The handler calls [lease.watch] before it may wait
-// for longer than leaseCheck.
-func (s *Server) withLease(role access.Role, h handle) handle {
-	if role == access.Nobody {
-		return h
-	}
-	grant := func(r *http.Request) (access.Grant, error) { return s.grant(r, s.conf.Policy(), role) }
+// holds returns an error, and cancels the request, if it has lost its right.
+func (e *exchange) holds() error { return e.body.lease.holds() }
+
+// leased runs a handler for as long as its request passes the check. The handler calls [exchange.watch] before it may wait
+// for longer than [leaseCheck].
+func leased(check leaseChecker, h handle) handle {
 	return func(w *reply, r *http.Request) error {
 		l := &w.lease
-		l.grant, l.request, l.topics, l.reads = grant, r, w.topics, r.Method == http.MethodGet
+		l.check, l.request, l.topics, l.reads = check, r, w.topics, r.Method == http.MethodGet
 		w.body.lease = l
 		defer func() {
 			if w.body.lease = nil; l.cancel != nil {
@@ -79,11 +77,12 @@ func (s *Server) withLease(role access.Role, h handle) handle {
 
 // watched runs a handler with a request whose context ends with its lease.
 func watched(h handle) handle {
-	return func(w *reply, r *http.Request) error { return h(w, w.body.lease.watch(r, leaseCheck)) }
+	return func(w *reply, r *http.Request) error { return h(w, w.watch(r, leaseCheck)) }
 }
 
 // watch returns the request with a context that ends with the right. It looks first after this time.
-func (l *lease) watch(r *http.Request, after time.Duration) *http.Request {
+func (e *exchange) watch(r *http.Request, after time.Duration) *http.Request {
+	l := e.body.lease
 	if l == nil {
 		return r
 	}

@@ -6,13 +6,13 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"net/url"
 	"strconv"
 	"time"
 
 	"abad/api"
 	"abad/internal/base/pace"
 	"abad/internal/log/logstore"
-	"abad/internal/node"
 )
 
 const (
@@ -23,9 +23,6 @@ const (
 	// pageBytes is the maximum size of a page in JSON, but a page always has at least one value.
 	// Clients must hold the whole page in memory.
 	pageBytes = 4 << 20
-	// pieceBytes is how much a reader holds at a time. It is enough to make system calls cheap, and
-	// small enough for hundreds of slow readers.
-	pieceBytes = 64 << 10
 	// pageWait is how long a page waits for openings. Then it says that values are pending, so the log of a node
 	// without peers can still be read.
 	pageWait = 3 * time.Second
@@ -35,7 +32,31 @@ const (
 
 const manyReaders = "too many concurrent readers of this node's log"
 
-func (s *Server) getLog(w *reply, r *http.Request) error {
+func parseFrom(q url.Values) (api.Position, error) {
+	if !q.Has("from") {
+		return api.Position{Block: 1}, nil
+	}
+	pos, err := api.ParsePosition(q.Get("from"))
+	if err != nil {
+		return pos, problemf(http.StatusBadRequest, "from=%s: is not a position", short(q.Get("from"))).
+			withHint("write a height, like 12, or a height and an index, like 12.3")
+	}
+	return pos, nil
+}
+
+func parseLimit(q url.Values) (int, error) {
+	if !q.Has("limit") {
+		return pageValues, nil
+	}
+	limit, err := strconv.Atoi(q.Get("limit"))
+	if err != nil || limit < 1 {
+		return 0, problemf(http.StatusBadRequest, "limit=%s: is not a positive number", short(q.Get("limit"))).
+			withHint("write it in plain digits; a page has at most %d", maxPageValues)
+	}
+	return min(limit, maxPageValues), nil
+}
+
+func (s *logService) getLog(w *reply, r *http.Request) error {
 	q, err := query(r, "from", "limit", "records")
 	if err != nil {
 		return err
@@ -52,7 +73,7 @@ func (s *Server) getLog(w *reply, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	reserved, err := s.admitReader(w, s.readers, manyReaders)
+	reserved, err := s.readers.admitReader(w, manyReaders)
 	if err != nil {
 		return err
 	}
@@ -62,7 +83,7 @@ func (s *Server) getLog(w *reply, r *http.Request) error {
 }
 
 // writePage sends a page piece by piece while it reads the log.
-func (s *Server) writePage(w *reply, ctx context.Context, pos api.Position, limit int, records bool) error {
+func (s *logService) writePage(w *reply, ctx context.Context, pos api.Position, limit int, records bool) error {
 	buf := make([]byte, 0, pieceBytes)
 	sent, count, sealed, large := 0, 0, 0, false
 	with, patience := extras{records: records}, pageWait
@@ -100,7 +121,7 @@ func (s *Server) writePage(w *reply, ctx context.Context, pos api.Position, limi
 			}
 		}
 		if err != nil {
-			return s.cannotRead(err)
+			return cannotRead(s.source, err)
 		}
 		if !more {
 			buf = s.endPage(buf, count, pos)
@@ -129,7 +150,7 @@ func appendSeparator(buf []byte, count int) []byte {
 
 // endPage ends a page. It takes the height after reading, so a client without a next position has
 // seen everything up to that height.
-func (s *Server) endPage(buf []byte, count int, next api.Position) []byte {
+func (s *logService) endPage(buf []byte, count int, next api.Position) []byte {
 	if count == 0 {
 		buf = append(buf, pageHead...)
 	}
@@ -141,7 +162,7 @@ func (s *Server) endPage(buf []byte, count int, next api.Position) []byte {
 }
 
 // sendPiece writes a piece of a longer answer. If it is large, it may have references.
-func (s *Server) sendPiece(ctx context.Context, w *reply, piece []byte, large bool) error {
+func (s *logService) sendPiece(ctx context.Context, w *reply, piece []byte, large bool) error {
 	if large {
 		return s.expand(ctx, w, piece)
 	}
@@ -150,9 +171,6 @@ func (s *Server) sendPiece(ctx context.Context, w *reply, piece []byte, large bo
 }
 
 const (
-	// heartbeat keeps proxies and NATs from closing an idle stream (the shortest common limit is 30
-	// s). It also lets clients notice a dead connection.
-	heartbeat = 15 * time.Second
 	// streamHead tells browsers to wait a second before they reconnect.
 	streamHead = "retry: 1000\n\n"
 	// allPieces is how many pieces all streams together send per second. Each costs a system call
@@ -165,12 +183,12 @@ const (
 
 // getStream sends each value from a position on as a server-sent event (HTML standard, section
 // 9.2). It ends when the client leaves or is too slow, when the server stops, or with an event that names a gap.
-func (s *Server) getStream(w *reply, r *http.Request) error {
+func (s *logService) getStream(w *reply, r *http.Request) error {
 	from, with, err := streamFrom(r)
 	if err != nil {
 		return err
 	}
-	reserved, err := s.admitReader(w, s.readers, manyReaders)
+	reserved, err := s.readers.admitReader(w, manyReaders)
 	if err != nil {
 		return err
 	}
@@ -183,11 +201,11 @@ func (s *Server) getStream(w *reply, r *http.Request) error {
 		return nil
 	}
 	err = s.streamValues(r.Context(), w, from, with)
-	if r.Context().Err() != nil || errors.Is(err, node.ErrStopped) {
+	if r.Context().Err() != nil || errors.Is(err, s.stopped) {
 		return nil // the client has gone or the server stops, and the stream ended between two events
 	}
 	if prunedForGood(err) {
-		document, _ := json.Marshal(s.explain(s.cannotRead(err)).document(w)) // it has only texts and numbers
+		document, _ := json.Marshal(s.explain(cannotRead(s.source, err)).document(w)) // it has only texts and numbers
 		_ = s.sendEvents(r.Context(), w, fmt.Appendf(nil, "event: gap\ndata: %s\n\n", document), false)
 		return nil
 	}
@@ -232,7 +250,7 @@ func streamFrom(r *http.Request) (from api.Position, with extras, err error) {
 
 // canStream returns why a stream cannot begin. This must come before the answer begins. Otherwise a
 // browser would reconnect for ever, or wait for ever.
-func (s *Server) canStream(r *http.Request, from api.Position, with extras) error {
+func (s *logService) canStream(r *http.Request, from api.Position, with extras) error {
 	height, first := s.source.Height(), s.source.First()
 	if next := (api.Position{Block: height + 1}); next.Before(from) {
 		return problemf(http.StatusNotFound, "there is no block %d yet; the first available block is %d, the last one %d", from.Block, first, height).
@@ -248,7 +266,7 @@ func (s *Server) canStream(r *http.Request, from api.Position, with extras) erro
 			return !found
 		})
 		if errors.Is(err, logstore.ErrPruned) {
-			return s.cannotRead(err)
+			return cannotRead(s.source, err)
 		}
 		if err != nil || next == pos {
 			break
@@ -259,7 +277,7 @@ func (s *Server) canStream(r *http.Request, from api.Position, with extras) erro
 }
 
 // streamValues sends values until the client has gone or ctx ends.
-func (s *Server) streamValues(ctx context.Context, w *reply, pos api.Position, with extras) error {
+func (s *logService) streamValues(ctx context.Context, w *reply, pos api.Position, with extras) error {
 	buf, sent, summed := make([]byte, 0, pieceBytes), time.Now(), uint64(0)
 	for {
 		buf = buf[:0]
@@ -305,11 +323,11 @@ func (s *Server) streamValues(ctx context.Context, w *reply, pos api.Position, w
 }
 
 // crowded reports whether there are so many readers that streams must wait.
-func (s *Server) crowded() bool { return s.readers.Used()+s.followers.Used() > freeReaders }
+func (s *logService) crowded() bool { return s.readers.Used()+s.followers.Used() > freeReaders }
 
 // slowDown makes a stream wait for its turn if there are many. What arrives meanwhile leaves in one
 // piece. Otherwise each block would wake hundreds of readers and take the processor from the node.
-func (s *Server) slowDown(ctx context.Context) error {
+func (s *logService) slowDown(ctx context.Context) error {
 	if !s.crowded() {
 		return nil
 	}
@@ -317,19 +335,8 @@ func (s *Server) slowDown(ctx context.Context) error {
 }
 
 // awaitBlock waits for a block, but at most until a certain time.
-func (s *Server) awaitBlock(ctx context.Context, height uint64, until time.Time) error {
+func (s *logService) awaitBlock(ctx context.Context, height uint64, until time.Time) error {
 	return waitUntil(ctx, until, func(ctx context.Context) error { return s.source.WaitHeight(ctx, height) })
-}
-
-// waitUntil ends a wait at a certain time, which is no error.
-func waitUntil(ctx context.Context, until time.Time, wait func(context.Context) error) error {
-	limited, cancel := context.WithDeadline(ctx, until)
-	defer cancel()
-	err := wait(limited)
-	if ctx.Err() == nil && errors.Is(err, context.DeadlineExceeded) {
-		return nil
-	}
-	return err
 }
 
 // eventAround is the maximum size of an event apart from its entry.
@@ -337,7 +344,7 @@ const eventAround = 64
 
 // appendSummary appends an event about a block. Its id is not changed: a reader that comes again has
 // not seen the value after it.
-func (s *Server) appendSummary(buf []byte, height uint64) []byte {
+func (s *logService) appendSummary(buf []byte, height uint64) []byte {
 	b, err := s.source.Block(height)
 	if err != nil {
 		return buf // the client asks for it by itself, and gets the error
@@ -356,7 +363,7 @@ func appendEvent(buf []byte, e api.Entry) []byte {
 }
 
 // sendEvents is sendPiece for a stream, which flushes.
-func (s *Server) sendEvents(ctx context.Context, w *reply, piece []byte, large bool) error {
+func (s *logService) sendEvents(ctx context.Context, w *reply, piece []byte, large bool) error {
 	if w.status == 0 {
 		setStreamHeaders(w, "text/event-stream")
 		w.WriteHeader(http.StatusOK)

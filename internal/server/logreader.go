@@ -11,8 +11,6 @@ import (
 	"abad/api"
 	"abad/batch"
 	"abad/internal/log/logstore"
-	"abad/internal/protocol/agree"
-	"abad/internal/protocol/outcome"
 	"abad/proof"
 	"abad/seal"
 )
@@ -258,18 +256,6 @@ func (r *logReader) leads(pos api.Position) bool {
 	}
 	r.furthest = pos
 	return true
-}
-
-// recordType returns the type of a record that nodes have put into the log, or "" for a client's
-// value.
-func recordType(payload []byte) string {
-	if agree.Is(payload) {
-		return api.RecordAgreement
-	}
-	if outcome.Is(payload) {
-		return api.RecordOutcome
-	}
-	return ""
 }
 
 // checkUnpruned returns the error of an old block without the cache.

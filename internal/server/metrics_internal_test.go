@@ -14,7 +14,7 @@ import (
 func TestRefusalsInTheLog(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var lines strings.Builder
-		r := newRefusals(slog.New(slog.NewTextHandler(&lines, nil)))
+		r := newRefusals(slog.New(slog.NewTextHandler(&lines, nil)), func(string, string) {})
 		r.count("readers", "a")
 		r.count("readers", "b")
 		r.count("token", "a")

@@ -17,10 +17,17 @@ import (
 	"abad/internal/base/text"
 )
 
+// operations serves what operators do to the process: backups, the log level and profiles.
+type operations struct {
+	conf          Config
+	admitFollower func(*reply) (*reservation, error) // see [logService.admitFollower]
+	profiling     *quota
+}
+
 // getBackup streams a copy of the store. The copy ends with a digest, so a truncated one is
 // detected.
-func (s *Server) getBackup(w *reply, r *http.Request) error {
-	reserved, err := s.admitReader(w, s.followers, manyFollowers)
+func (s *operations) getBackup(w *reply, r *http.Request) error {
+	reserved, err := s.admitFollower(w)
 	if err != nil {
 		return err
 	}
@@ -32,12 +39,12 @@ func (s *Server) getBackup(w *reply, r *http.Request) error {
 
 var levels = []string{"debug", "info", "warn", "error"}
 
-func (s *Server) getLevel(*http.Request) (any, error) {
+func (s *operations) getLevel(*http.Request) (any, error) {
 	return api.LogLevel{Level: strings.ToLower(s.conf.Level.Level().String())}, nil
 }
 
 // putLevel changes the log level until the node restarts.
-func (s *Server) putLevel(w *reply, r *http.Request) error {
+func (s *operations) putLevel(w *reply, r *http.Request) error {
 	var in api.LogLevel
 	valid := func() bool { return slices.Contains(levels, in.Level) }
 	if err := readSmall(w, r, &in, valid, "level", `send {"level": "debug"}, or info, warn or error`); err != nil {
@@ -49,7 +56,7 @@ func (s *Server) putLevel(w *reply, r *http.Request) error {
 		return err
 	}
 	s.conf.Level.Set(min(level, slog.LevelInfo)) // so that the next line appears
-	s.log.Info("log level changed", "from", was.String(), "to", level.String(), "request", w.id, "token", w.who)
+	s.conf.Log.Info("log level changed", "from", was.String(), "to", level.String(), "request", w.id, "token", w.who)
 	s.conf.Level.Set(level)
 	return document(s.getLevel)(w, r)
 }
@@ -73,7 +80,7 @@ func commandLine(w http.ResponseWriter, _ *http.Request) {
 	_, _ = io.WriteString(w, strings.Join(args, "\x00")) // an error means that the client has gone
 }
 
-func (s *Server) getProfile(w *reply, r *http.Request) error {
+func (s *operations) getProfile(w *reply, r *http.Request) error {
 	if !s.conf.Profiles && !w.policy.Enforced {
 		return problemf(http.StatusNotFound, "profiling is disabled").
 			withHint("create a token with role operate (abad token new), or start the node with --pprof")

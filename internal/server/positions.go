@@ -11,7 +11,7 @@ import (
 )
 
 // pathPosition returns the position in a path, if the log has a value there.
-func (s *Server) pathPosition(r *http.Request) (api.Position, error) {
+func (s *logService) pathPosition(r *http.Request) (api.Position, error) {
 	pos, err := api.ParsePosition(r.PathValue("position"))
 	if err != nil {
 		return pos, problemf(http.StatusBadRequest, "%q is not a position", short(r.PathValue("position"))).
@@ -31,7 +31,7 @@ func (s *Server) pathPosition(r *http.Request) (api.Position, error) {
 }
 
 // getEntry answers with the value at a position, as a page has it.
-func (s *Server) getEntry(w *reply, r *http.Request) error {
+func (s *logService) getEntry(w *reply, r *http.Request) error {
 	if first := r.PathValue("position")[0]; first < '0' || first > '9' { // such as /v1/log/level, where that is not served
 		return nothingAt(r.URL.Path)
 	}
@@ -39,7 +39,7 @@ func (s *Server) getEntry(w *reply, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	reserved, err := s.admitReader(w, s.readers, manyReaders)
+	reserved, err := s.readers.admitReader(w, manyReaders)
 	if err != nil {
 		return err
 	}
@@ -67,7 +67,7 @@ func (s *Server) getEntry(w *reply, r *http.Request) error {
 		err = logstore.ErrNotFound
 	}
 	if err != nil {
-		return s.cannotRead(err)
+		return cannotRead(s.source, err)
 	}
 	w.Header().Set(api.ClusterHeader, s.source.Cluster().String())
 	return s.answerExpanded(r.Context(), w, entry)

@@ -12,7 +12,7 @@ import (
 	"abad/internal/log/logstore"
 )
 
-func (s *Server) getProof(w *reply, r *http.Request) error {
+func (s *logService) getProof(w *reply, r *http.Request) error {
 	id, err := pathID(r)
 	if err != nil {
 		return err
@@ -24,7 +24,7 @@ func (s *Server) getProof(w *reply, r *http.Request) error {
 	return s.answerProof(w, r, api.Position{Block: place.Block, Index: place.Index})
 }
 
-func (s *Server) getProofAt(w *reply, r *http.Request) error {
+func (s *logService) getProofAt(w *reply, r *http.Request) error {
 	pos, err := s.pathPosition(r)
 	if err != nil {
 		return err
@@ -34,7 +34,7 @@ func (s *Server) getProofAt(w *reply, r *http.Request) error {
 
 // answerProof answers with a proof. Clients often ask right after they have submitted a value, so the block's certificate
 // is made for them. If that fails, the one that the protocol makes may still come.
-func (s *Server) answerProof(w *reply, r *http.Request, pos api.Position) error {
+func (s *logService) answerProof(w *reply, r *http.Request, pos api.Position) error {
 	document, err := s.prove(w, r, pos)
 	if errors.Is(err, logstore.ErrUncertified) || errors.Is(err, logstore.ErrNotFound) {
 		if err := s.awaitCertificate(r, pos.Block); err != nil {
@@ -43,12 +43,12 @@ func (s *Server) answerProof(w *reply, r *http.Request, pos api.Position) error 
 		document, err = s.prove(w, r, pos)
 	}
 	if err != nil {
-		return s.cannotRead(err)
+		return cannotRead(s.source, err)
 	}
 	return s.answerExpanded(r.Context(), w, marshal(document))
 }
 
-func (s *Server) awaitCertificate(r *http.Request, height uint64) error {
+func (s *logService) awaitCertificate(r *http.Request, height uint64) error {
 	ctx, cancel := context.WithTimeoutCause(r.Context(), statusTimeout, errNoStatus)
 	defer cancel()
 	err := s.source.WaitCertificate(ctx, height)
@@ -59,8 +59,8 @@ func (s *Server) awaitCertificate(r *http.Request, height uint64) error {
 	return err
 }
 
-func (s *Server) prove(w *reply, r *http.Request, pos api.Position) (api.Proof, error) {
-	reserved, err := s.admitReader(w, s.readers, manyReaders)
+func (s *logService) prove(w *reply, r *http.Request, pos api.Position) (api.Proof, error) {
+	reserved, err := s.readers.admitReader(w, manyReaders)
 	if err != nil {
 		return api.Proof{}, err
 	}
@@ -83,7 +83,7 @@ func (s *Server) prove(w *reply, r *http.Request, pos api.Position) (api.Proof, 
 }
 
 // proveIndex reads the whole block, and so takes turns with the other readers.
-func (s *Server) proveIndex(ctx context.Context, height uint64) ([]byte, error) {
+func (s *logService) proveIndex(ctx context.Context, height uint64) ([]byte, error) {
 	end, err := s.reader.awaitTurn(ctx)
 	if err != nil {
 		return nil, err
@@ -95,12 +95,12 @@ func (s *Server) proveIndex(ctx context.Context, height uint64) ([]byte, error) 
 // getCheck makes the proof of a value and checks it here, for clients that cannot compute pairings.
 // That shows that the block is certified and the stored bytes are the certified
 // ones. Clients that do not trust the node can get the proof and check it themselves.
-func (s *Server) getCheck(w *reply, r *http.Request) error {
+func (s *logService) getCheck(w *reply, r *http.Request) error {
 	pos, err := s.pathPosition(r)
 	if err != nil {
 		return err
 	}
-	reserved, err := s.admitReader(w, s.readers, manyReaders)
+	reserved, err := s.readers.admitReader(w, manyReaders)
 	if err != nil {
 		return err
 	}
@@ -110,7 +110,7 @@ func (s *Server) getCheck(w *reply, r *http.Request) error {
 		return uncertified(pos.Block)
 	}
 	if err != nil {
-		return s.cannotRead(err)
+		return cannotRead(s.source, err)
 	}
 	key, err := coin.ParsePublicKey(p.Key)
 	if err != nil {

@@ -20,8 +20,8 @@ func query(r *http.Request, names ...string) (url.Values, error) {
 	if err != nil {
 		return nil, problemf(http.StatusBadRequest, "the query %q is malformed: %s", short(r.URL.RawQuery), short(err.Error()))
 	}
-	if len(values) > 0 && takesFresh(r) { // see [Server.freshen]
-		names = append(slices.Clip(names), "fresh")
+	if name, has := r.Context().Value(parameterKey{}).(string); has {
+		names = append(slices.Clip(names), name)
 	}
 	for name, given := range values {
 		if !slices.Contains(names, name) {
@@ -35,10 +35,25 @@ func query(r *http.Request, names ...string) (url.Values, error) {
 	return values, nil
 }
 
+type parameterKey struct{}
+
+// withParameter returns a request in which [query] accepts one more parameter, which is dealt with before the handler runs.
+func withParameter(r *http.Request, name string) *http.Request {
+	return r.WithContext(context.WithValue(r.Context(), parameterKey{}, name))
+}
+
 // parseTruth parses a boolean parameter. The default is false, also without a value, as released. Only
 // ?fresh is an error: whoever writes that must not get a stale answer.
 func parseTruth(q url.Values, name string) (bool, error) {
 	if !q.Has(name) || q.Get(name) == "" && name != "fresh" {
+		return false, nil
+	}
+	return truth(name+"=", q.Get(name))
+}
+
+// parseSwitch is [parseTruth] for a parameter that must have a value.
+func parseSwitch(q url.Values, name string) (bool, error) {
+	if !q.Has(name) {
 		return false, nil
 	}
 	return truth(name+"=", q.Get(name))
@@ -86,6 +101,19 @@ func parseCount(q url.Values, name string, otherwise int) (int, error) {
 	return int(n), nil
 }
 
+// parseNumber returns 0 for a parameter that is absent.
+func parseNumber(q url.Values, name string) (uint64, error) {
+	if !q.Has(name) {
+		return 0, nil
+	}
+	n, err := strconv.ParseUint(q.Get(name), 10, 64)
+	if err != nil {
+		return 0, problemf(http.StatusBadRequest, "%s=%s: is not a number", name, short(q.Get(name))).withHint("write it in plain digits")
+	}
+	return n, nil
+}
+
+// parseHeight parses a parameter that is the height of a block.
 func parseHeight(q url.Values, name string, otherwise uint64) (uint64, error) {
 	if !q.Has(name) {
 		return otherwise, nil
@@ -95,30 +123,6 @@ func parseHeight(q url.Values, name string, otherwise uint64) (uint64, error) {
 		return 0, problemf(http.StatusBadRequest, "%s=%s: is not a height", name, short(q.Get(name))).withHint("write it in plain digits; the first block is 1")
 	}
 	return height, nil
-}
-
-func parseFrom(q url.Values) (api.Position, error) {
-	if !q.Has("from") {
-		return api.Position{Block: 1}, nil
-	}
-	pos, err := api.ParsePosition(q.Get("from"))
-	if err != nil {
-		return pos, problemf(http.StatusBadRequest, "from=%s: is not a position", short(q.Get("from"))).
-			withHint("write a height, like 12, or a height and an index, like 12.3")
-	}
-	return pos, nil
-}
-
-func parseLimit(q url.Values) (int, error) {
-	if !q.Has("limit") {
-		return pageValues, nil
-	}
-	limit, err := strconv.Atoi(q.Get("limit"))
-	if err != nil || limit < 1 {
-		return 0, problemf(http.StatusBadRequest, "limit=%s: is not a positive number", short(q.Get("limit"))).
-			withHint("write it in plain digits; a page has at most %d", maxPageValues)
-	}
-	return min(limit, maxPageValues), nil
 }
 
 // queryWait returns the parameter of requests that have no other.
@@ -141,19 +145,4 @@ func parseWait(q url.Values) (time.Duration, error) {
 			withHint("write it like 30s, 500ms or 2m")
 	}
 	return d, nil
-}
-
-const manyWatch = "too many requests are waiting on this node"
-
-// waitAtMost waits with f until a client has what it asked for, but not longer than it wants to wait.
-func (s *Server) waitAtMost(w *reply, r *http.Request, wait time.Duration, f func(context.Context) error) error {
-	if wait == 0 {
-		return nil
-	}
-	reserved := s.watchers.reserve(w)
-	if !reserved.acquire(1) {
-		return s.watchers.full(manyWatch)
-	}
-	defer reserved.release()
-	return waitUntil(r.Context(), time.Now().Add(wait), f)
 }

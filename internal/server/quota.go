@@ -14,6 +14,7 @@ type quota struct {
 	tokens   map[string]map[string]int64 // of members, by account and client
 }
 
+// newQuota returns a quota of limit units for all clients together.
 func newQuota(name string, limit int64) *quota {
 	return &quota{name: name, Limit: limit, accounts: map[string]int64{}, tokens: map[string]map[string]int64{}}
 }
@@ -89,10 +90,18 @@ type reservation struct {
 	n      int64
 }
 
+// reserve returns an empty reservation for a request.
 func (q *quota) reserve(w *reply) *reservation {
 	return &reservation{of: q, client: w.client, conn: w.conn}
 }
 
+// reserveUnserved returns an empty reservation with which no connection counts as served.
+func (q *quota) reserveUnserved(client string) reservation { return reservation{of: q, client: client} }
+
+// held returns how many units it has.
+func (r *reservation) held() int64 { return r.n }
+
+// acquire adds n units, if the client can have them. It never waits.
 func (r *reservation) acquire(n int64) bool {
 	if !r.of.acquire(r.client, r.n, n) {
 		return false

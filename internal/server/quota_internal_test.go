@@ -1,16 +1,13 @@
 package server
 
 import (
-	"fmt"
 	"testing"
-	"time"
 
 	"abad/internal/base/access"
-	"abad/internal/base/pace"
 )
 
 func tokenOfBob(i int) string {
-	return new(Server).clientOf(access.Grant{Member: "bob", Name: "billing", Claims: access.Claims{Terms: access.Terms{Issued: int64(i)}}})
+	return clientOf(access.Grant{Member: "bob", Name: "billing", Claims: access.Claims{Terms: access.Terms{Issued: int64(i)}}})
 }
 
 // However a token fills a quota, its member's next token finds room, and all of them leave room for others.
@@ -54,31 +51,5 @@ func TestOneTokensBodiesLeaveRoomBesideABusyClient(t *testing.T) {
 	}
 	if busy, first, second := fill("busy"), fill(tokenOfBob(0)), fill(tokenOfBob(1)); busy != 32 || first != 8 || second != 4 {
 		t.Errorf("the busy client gets %d, and the tokens %d and %d", busy, first, second)
-	}
-}
-
-func TestOneTokenLeavesSealedValuesToItsMember(t *testing.T) {
-	s, now := sealers{buckets: map[string]pace.Bucket{}}, time.Now()
-	var taken []int
-	for i := range 3 {
-		n := 0
-		for _, ok := s.charge(tokenOfBob(i), 1, now); ok; _, ok = s.charge(tokenOfBob(i), 1, now) {
-			n++
-		}
-		taken = append(taken, n)
-	}
-	if fmt.Sprint(taken) != "[600 600 0]" {
-		t.Errorf("the tokens get %v", taken)
-	}
-}
-
-func TestAMembersTokensTakeBoundedMemory(t *testing.T) {
-	p := parts{}
-	p.add("heavy", 1000, 0)
-	for i := range access.MaxGrants {
-		p.add(tokenOfBob(i), 1, int64(1000+i))
-	}
-	if len(p) != access.MaxGrants || p["heavy"] == 0 {
-		t.Errorf("%d tokens are remembered, the heaviest with %v", len(p), p["heavy"])
 	}
 }

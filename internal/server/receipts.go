@@ -7,17 +7,15 @@ import (
 	"abad/api"
 )
 
-const topicReceiptsPath = "/v1/topic-receipts"
-
 // getTopicReceipts tells a reader of the log which of the entries in it count.
-func (s *Server) getTopicReceipts(w *reply, r *http.Request) error {
+func (s *logService) getTopicReceipts(w *reply, r *http.Request) error {
 	q, err := query(r, "from", "limit")
 	from, badFrom := parseFrom(q)
 	limit, badLimit := parseLimit(q)
 	if err := cmp.Or(err, badFrom, badLimit); err != nil {
 		return err
 	}
-	reserved, err := s.admitReader(w, s.readers, manyReaders)
+	reserved, err := s.readers.admitReader(w, manyReaders)
 	if err != nil {
 		return err
 	}

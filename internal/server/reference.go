@@ -89,7 +89,7 @@ func cutReference(document []byte) (before []byte, ref reference, after []byte, 
 }
 
 // answerExpanded answers with JSON that may have references.
-func (s *Server) answerExpanded(ctx context.Context, w *reply, document []byte) error {
+func (s *logService) answerExpanded(ctx context.Context, w *reply, document []byte) error {
 	document = append(document, '\n')
 	size := 0
 	for rest := document; len(rest) > 0; {
@@ -108,7 +108,7 @@ func (s *Server) answerExpanded(ctx context.Context, w *reply, document []byte) 
 var pieces = sync.Pool{New: func() any { return new([pieceBytes]byte) }}
 
 // expand writes JSON with the values in place of their references.
-func (s *Server) expand(ctx context.Context, w *reply, document []byte) error {
+func (s *logService) expand(ctx context.Context, w *reply, document []byte) error {
 	for {
 		before, ref, after, found := cutReference(document)
 		if !found {
@@ -123,14 +123,14 @@ func (s *Server) expand(ctx context.Context, w *reply, document []byte) error {
 }
 
 // sendValue writes before, and then a value in base64. If it cannot be read at all, the answer can still be an error.
-func (s *Server) sendValue(ctx context.Context, w *reply, before []byte, ref reference) error {
+func (s *logService) sendValue(ctx context.Context, w *reply, before []byte, ref reference) error {
 	buf := pieces.Get().(*[pieceBytes]byte)
 	defer pieces.Put(buf)
 	for sent := 0; sent < int(ref.Size); sent += inlineBytes {
 		piece, err := s.appendPiece(ctx, buf[:0], ref, sent)
 		if err != nil && w.status != 0 { // it has been pruned, for example; nothing can follow a part of a value
 			if ctx.Err() == nil {
-				s.refused.cutOff(w, "api cut off a reader because its value is no longer readable", "value", ref.At.String(), "err", err)
+				w.logCutOff("api cut off a reader because its value is no longer readable", "value", ref.At.String(), "err", err)
 			}
 			panic(http.ErrAbortHandler)
 		}
@@ -141,14 +141,14 @@ func (s *Server) sendValue(ctx context.Context, w *reply, before []byte, ref ref
 			_, err = w.Write(piece)
 		}
 		if err != nil {
-			return s.cannotRead(err)
+			return cannotRead(s.source, err)
 		}
 	}
 	return nil
 }
 
 // appendPiece appends the piece of a value that follows so many bytes.
-func (s *Server) appendPiece(ctx context.Context, buf []byte, ref reference, sent int) ([]byte, error) {
+func (s *logService) appendPiece(ctx context.Context, buf []byte, ref reference, sent int) ([]byte, error) {
 	data, err := s.reader.content(ctx, ref.At, ref.Part)
 	if err != nil {
 		return nil, err

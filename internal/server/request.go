@@ -5,10 +5,8 @@ import (
 	"encoding/binary"
 	"encoding/hex"
 	"io"
-	"log/slog"
 	"math/rand/v2"
 	"net/http"
-	"runtime/debug"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -27,8 +25,8 @@ type exchange struct {
 	client string        // whose quota it uses: a token's or an address's
 	policy access.Policy // as it was when the request came
 	conn   *conn
-	shared bool        // other requests may use the connection: HTTP/2
-	body   requestBody // handlers read this, and not the request's
+	shared bool // other requests may use the connection: HTTP/2
+	body   requestBody
 	lease  lease
 	taken  bool      // the node may have enqueued or stored something, so it is too late to refuse the request
 	values [2]string // room for [reply.setHeader]
@@ -38,6 +36,9 @@ type exchange struct {
 	mu    sync.Mutex
 	under http.ResponseWriter // that of net/http; nil once the handler has returned
 }
+
+// Body returns the body of the request. Handlers read this, and not the request's own.
+func (e *exchange) Body() io.Reader { return &e.body }
 
 // SetReadDeadline may be called by any goroutine at any time. That of net/http must not be called after the
 // handler has returned: it would hit the next request, or with HTTP/2 panic. Nor after the body: net/http then
@@ -51,7 +52,9 @@ func (e *exchange) SetReadDeadline(deadline time.Time) error {
 	return http.NewResponseController(e.under).SetReadDeadline(deadline)
 }
 
+// end must be called before the handler returns.
 func (e *exchange) end() {
+	e.senders.remove(e)
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	e.under = nil
@@ -64,6 +67,24 @@ type reply struct {
 	status int
 	gzip   *reservation // set if this reply writes to a compressor, and so to the other one
 	*exchange
+}
+
+// newReply begins the exchange of a request. The caller must end it.
+func newReply(w http.ResponseWriter, r *http.Request, senders *senders) *reply {
+	both := &struct { // in one allocation
+		reply    reply
+		exchange exchange
+	}{exchange: exchange{id: requestID(r), conn: connOf(r), shared: r.ProtoMajor > 1, under: w}}
+	out := &both.reply
+	out.ResponseWriter, out.exchange = w, &both.exchange
+	out.senders, out.path = senders, r.URL.Path
+	if out.conn != nil {
+		out.client = out.conn.from
+	} else {
+		out.client = access.Origin(r.RemoteAddr)
+	}
+	out.setHeader(api.RequestIDHeader, out.id)
+	return out
 }
 
 func (r *reply) Unwrap() http.ResponseWriter { return r.ResponseWriter }
@@ -110,71 +131,26 @@ func (r *reply) Write(data []byte) (int, error) {
 	return r.send(data)
 }
 
-// ServeHTTP answers one request in the same way as [Server.Run]. It refuses foreign requests, turns
-// panics into 500 and counts requests.
-func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	s.running.RLock()
-	defer s.running.RUnlock()
-	both := &struct { // in one allocation
-		reply    reply
-		exchange exchange
-	}{exchange: exchange{id: requestID(r), conn: connOf(r), shared: r.ProtoMajor > 1, under: w}}
-	out := &both.reply
-	out.ResponseWriter, out.exchange = w, &both.exchange
-	out.senders, out.path = &s.senders, r.URL.Path
-	defer out.end()
-	defer s.senders.remove(out.exchange)
-	if out.conn != nil {
-		out.client = out.conn.from
-	} else {
-		out.client = access.Origin(r.RemoteAddr)
-	}
-	out.setHeader(api.RequestIDHeader, out.id)
-	defer s.recover(out, r)
-	began := time.Now()
-	out.expectBody(r, began)
-	if out.conn != nil {
-		out.body.from, out.body.reads = out.conn, out.conn.reads.Load() // before the look at the policy
-	}
-	out.policy = s.conf.Policy() // once, because it looks at a file
-	err := s.admit(r, out.policy)
-	if err == nil && s.stopped {
-		err = stopping()
-	}
-	if r.Context().Err() != nil && !out.shared {
-		out.Header().Set("Connection", "close") // all its later requests would be cancelled too
-	}
-	if err != nil {
-		s.fail(out, r, err)
-		s.requests.count(refusedRoute, out.status)
-	} else {
-		s.router.ServeHTTP(out, withChain(r))
-	}
-	out.linger(r)
-	if s.log.Enabled(r.Context(), slog.LevelDebug) {
-		s.log.Debug("api request", "request", out.id, "token", out.who, "method", r.Method, "path", short(r.URL.Path), "status", out.status, "ms", time.Since(began).Milliseconds())
-	}
-	if out.status == 0 && out.conn != nil && r.Context().Err() != nil {
-		panic(http.ErrAbortHandler) // the client may still read, and net/http would answer 200
+// closeIfCancelled makes this the last answer on a connection whose request is cancelled before it is served. All its later
+// requests would be cancelled too.
+func (r *reply) closeIfCancelled(request *http.Request) {
+	if request.Context().Err() != nil && !r.shared {
+		r.Header().Set("Connection", "close")
 	}
 }
 
-// recover handles the panic of a handler. One request must not stop the node.
-func (s *Server) recover(w *reply, r *http.Request) {
-	cause := recover()
-	if cause == nil {
-		return
+// abortIfUnanswered aborts the handler of a request that was cancelled and has no answer. The client may still read, and
+// net/http would answer 200.
+func (r *reply) abortIfUnanswered(request *http.Request) {
+	if r.status == 0 && r.conn != nil && request.Context().Err() != nil {
+		panic(http.ErrAbortHandler)
 	}
-	if cause == http.ErrAbortHandler {
-		panic(cause)
-	}
-	s.log.Error("api handler panicked", "request", w.id, "method", r.Method, "path", short(r.URL.Path), "err", cause, "stack", string(debug.Stack()))
-	s.fail(w, r, problemf(http.StatusInternalServerError, "internal error").withHint("it is in the node's log; please report it"))
 }
 
 // maxText is the maximum length of foreign text in answers and logs.
 const maxText = 200
 
+// short returns foreign text as it may appear in answers and logs.
 func short(foreign string) string {
 	if len(foreign) > maxText {
 		foreign = foreign[:maxText] + "..."
@@ -246,12 +222,17 @@ func (b *requestBody) ended() bool { return b.err != nil }
 // expectBody sets the deadline for a request's body, and allows an answer before the body is
 // complete. It must not set a deadline if there is no body: net/http clears the deadline when the
 // body is read, and without a body it reads in the background to notice a client that disconnects.
+//
+// Call it before the request is authorized: the bytes that have arrived until now count as sent with that right.
 func (r *reply) expectBody(request *http.Request, now time.Time) {
 	if request.Body == nil || request.Body == http.NoBody || r.shared && request.ContentLength == 0 {
 		r.body = requestBody{in: http.NoBody, err: io.EOF}
 		return
 	}
 	r.body.in = request.Body
+	if r.conn != nil {
+		r.body.from, r.body.reads = r.conn, r.conn.reads.Load()
+	}
 	_ = http.NewResponseController(r.ResponseWriter).EnableFullDuplex() // fails only in tests
 	_ = r.SetReadDeadline(now.Add(readTimeout))
 	if r.shared && request.Method != http.MethodPost && request.Method != http.MethodPut {

@@ -11,19 +11,20 @@ import (
 	"abad/internal/node/mempool"
 )
 
+// linksFull tells a client of [mempool.ErrLinksFull].
 const linksFull = "this node's connections to its peers are saturated"
 
 // whenLinksHaveRoom is [mempool.Patiently] for as long as the request has its right. Bodies that wait so have only half of
 // the room for bodies, because proposals and votes pass full links.
-func (s *Server) whenLinksHaveRoom(ctx context.Context, w *reply, body *incomingBody, submit func() (Ticket, error)) (Ticket, error) {
-	held := s.held.reserve(w)
-	defer held.release()
+func (s *submitService) whenLinksHaveRoom(ctx context.Context, w *reply, body *incomingBody, submit func() (Ticket, error)) (Ticket, error) {
+	room := s.held.reserve(w)
+	defer room.release()
 	return mempool.Patiently(ctx, func() (Ticket, error) {
-		if err := w.body.lease.holds(); err != nil {
+		if err := w.holds(); err != nil {
 			return nil, err
 		}
 		ticket, err := submit()
-		if errors.Is(err, mempool.ErrLinksFull) && held.n == 0 && !held.acquire(min(body.n, s.held.Limit/2)) { // one body must not fill it
+		if errors.Is(err, mempool.ErrLinksFull) && room.held() == 0 && !room.acquire(min(body.held(), s.held.Limit/2)) { // one body must not fill it
 			return nil, s.held.full(linksFull)
 		}
 		return ticket, err
@@ -47,10 +48,10 @@ const (
 )
 
 // enqueueFairly gives values to the node, unless it is another sender's turn. A member's tokens take turns at the member's.
-func (s *Server) enqueueFairly(from sender, came time.Time, vs []batch.Value) (Ticket, error) {
+func (s *submitService) enqueueFairly(from sender, came time.Time, vs []batch.Value) (Ticket, error) {
 	account, shared := accountOf(from.client)
 	enqueue := func() (Ticket, error) {
-		return s.turns.take(sender{account, from.way}, vs, func() (Ticket, error) { return s.budgets.enqueue(s.conf.Node, from.client, came, vs) })
+		return s.turns.take(sender{account, from.way}, vs, func() (Ticket, error) { return s.budgets.enqueue(s.node, from.client, came, vs) })
 	}
 	if !shared {
 		return enqueue()

@@ -7,6 +7,15 @@ import (
 	"time"
 )
 
+const (
+	// pieceBytes is how much a reader holds at a time. It is enough to make system calls cheap, and
+	// small enough for hundreds of slow readers.
+	pieceBytes = 64 << 10
+	// heartbeat keeps proxies and NATs from closing an idle stream (the shortest common limit is 30
+	// s). It also lets clients notice a dead connection.
+	heartbeat = 15 * time.Second
+)
+
 // sending is the progress of an answer. Each piece has [writeTimeout], so an answer as a whole may take any time.
 type sending struct {
 	senders *senders
@@ -69,7 +78,7 @@ func (r *reply) wrote(err error) {
 		return
 	}
 	if r.broken = true; r.waited() >= stallTime {
-		r.senders.refused.cutOff(r, "api dropped a client that stopped reading", "stalled", r.waited().Round(time.Second).String())
+		r.logCutOff("api dropped a client that stopped reading", "stalled", r.waited().Round(time.Second).String())
 	}
 }
 
@@ -92,13 +101,17 @@ type senders struct {
 	all map[*exchange]struct{}
 }
 
+// newSenders returns a set whose compressors and long answers take their bytes from memory.
+func newSenders(memory *quota, refused refusals) *senders {
+	return &senders{refused: refused, memory: memory, all: map[*exchange]struct{}{}}
+}
+
 func (s *senders) add(e *exchange) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.all[e] = struct{}{}
 }
 
-// remove must be called before the handler returns.
 func (s *senders) remove(e *exchange) {
 	if e.pieces > 1 {
 		s.mu.Lock()
@@ -123,12 +136,12 @@ func (s *senders) makeRoom(q *quota, client string) {
 }
 
 // admitReader gives a request a place in a quota for answers that may be long. The caller must release it.
-func (s *Server) admitReader(w *reply, q *quota, many string) (*reservation, error) {
+func (q *quota) admitReader(w *reply, many string) (*reservation, error) {
 	reserved := q.reserve(w)
 	if reserved.acquire(1) {
 		return reserved, nil
 	}
-	s.senders.makeRoom(q, w.client)
+	w.senders.makeRoom(q, w.client)
 	return nil, q.full(many)
 }
 
@@ -151,20 +164,3 @@ func answerLong(w *reply, document any) error {
 	body := marshal(document)
 	return w.holding(len(body), func() { answerWith(w, http.StatusOK, body) })
 }
-
-// room returns a function for [topics.Read].Room. A page grows beyond a piece only while there is memory for it. So
-// nobody is refused for lack of memory: pages get shorter.
-func room(memory *reservation) func(bytes int) bool {
-	free := pieceBytes
-	return func(bytes int) bool {
-		for free -= pageCopies * bytes; free < 0; free += pieceBytes {
-			if !memory.acquire(pieceBytes) {
-				return false
-			}
-		}
-		return true
-	}
-}
-
-// pageCopies is the memory of a page of topics, as a multiple of its bytes: the page, and twice its JSON.
-const pageCopies = 4

@@ -126,13 +126,13 @@ func (s *sessions) signed(r *http.Request, grants access.Grants) (access.Grant, 
 }
 
 // postSession starts a session for the token of the request.
-func (s *Server) postSession(w *reply, r *http.Request) error {
+func (g *guard) postSession(w *reply, r *http.Request) error {
 	if w.policy.Enforced {
-		grant, err := s.bearer(r, w.policy)
+		grant, err := g.bearer(r, w.policy)
 		if err != nil {
 			return problemf(http.StatusUnauthorized, "creating a session requires a token").withHint(`send "Authorization: Bearer TOKEN"`)
 		}
-		s.setSession(w, r, s.sessions.begin(grant), int(sessionAge.Seconds()))
+		g.setSession(w, r, g.sessions.begin(grant), int(sessionAge.Seconds()))
 	}
 	setHeaders(w, "application/json")
 	w.WriteHeader(http.StatusNoContent)
@@ -140,19 +140,19 @@ func (s *Server) postSession(w *reply, r *http.Request) error {
 }
 
 // deleteSession ends the session, and deletes the cookie in the browser.
-func (s *Server) deleteSession(w *reply, r *http.Request) error {
-	s.sessions.end(r, w.policy.Grants)
-	s.setSession(w, r, "", -1)
+func (g *guard) deleteSession(w *reply, r *http.Request) error {
+	g.sessions.end(r, w.policy.Grants)
+	g.setSession(w, r, "", -1)
 	setHeaders(w, "application/json")
 	w.WriteHeader(http.StatusNoContent)
 	return nil
 }
 
 // setSession sets the cookie. Scripts cannot read it, and browsers send it only for pages of the
-// same site. That includes other ports of this machine, whose pages [Server.admit] refuses.
-func (s *Server) setSession(w http.ResponseWriter, r *http.Request, value string, age int) {
+// same site. That includes other ports of this machine, whose pages [guard.admit] refuses.
+func (g *guard) setSession(w http.ResponseWriter, r *http.Request, value string, age int) {
 	http.SetCookie(w, &http.Cookie{
-		Name: s.sessions.name, Value: value, Path: "/", MaxAge: age,
+		Name: g.sessions.name, Value: value, Path: "/", MaxAge: age,
 		HttpOnly: true, SameSite: http.SameSiteStrictMode,
 		Secure: r.TLS != nil || strings.EqualFold(r.Header.Get("X-Forwarded-Proto"), "https"),
 	})

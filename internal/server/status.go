@@ -10,13 +10,23 @@ import (
 	"strconv"
 	"strings"
 
+	"golang.org/x/sync/singleflight"
+
 	"abad/api"
 	"abad/internal/log/fresh"
 	"abad/internal/log/logstore"
 	"abad/internal/node"
 )
 
-func (s *Server) getStatus(w *reply, r *http.Request) error {
+// reports serves what a node or a follower says about itself.
+type reports struct {
+	conf    Config
+	source  Source
+	explain func(error) *problem
+	probes  singleflight.Group // shared by simultaneous probes
+}
+
+func (s *reports) getStatus(w *reply, r *http.Request) error {
 	q, err := queryOrNumber(r, "nonce")
 	if err != nil {
 		return err
@@ -25,7 +35,7 @@ func (s *Server) getStatus(w *reply, r *http.Request) error {
 	if _, isFresh := freshAt(r); q.Has("nonce") && (!isFresh || nonce == "" || len(nonce) > fresh.MaxNonce) {
 		return problemf(http.StatusBadRequest, "a nonce has 1 to %d bytes, and needs fresh=true", fresh.MaxNonce)
 	}
-	st, err := s.status(r.Context())
+	st, err := inTime(r.Context(), s.source.Status)
 	if err != nil {
 		return err
 	}
@@ -38,7 +48,7 @@ func (s *Server) getStatus(w *reply, r *http.Request) error {
 
 // getHealth answers as long as the process works, whatever the state of the node. Supervisors
 // restart the process by this, and must not do so when peers are down.
-func (s *Server) getHealth(w *reply, r *http.Request) error {
+func (s *reports) getHealth(w *reply, r *http.Request) error {
 	answer(w, http.StatusOK, map[string]bool{"alive": true})
 	return nil
 }
@@ -48,8 +58,8 @@ func (s *Server) getHealth(w *reply, r *http.Request) error {
 //
 // It has no limit, so a probe gets its answer however much others ask. Simultaneous requests share
 // one status.
-func (s *Server) getReady(w *reply, r *http.Request) error {
-	looked := s.probes.DoChan("", func() (any, error) { return s.status(context.WithoutCancel(r.Context())) })
+func (s *reports) getReady(w *reply, r *http.Request) error {
+	looked := s.probes.DoChan("", func() (any, error) { return inTime(context.WithoutCancel(r.Context()), s.source.Status) })
 	var st node.Status
 	var err error
 	select {
@@ -83,17 +93,17 @@ func answerUnready(w *reply, document api.Ready, p *problem) {
 
 // getMembers shows the members. They change only by the files in their homes: whoever could do that here,
 // at n-f nodes, would own the cluster.
-func (s *Server) getMembers(r *http.Request) (any, error) {
+func (s *reports) getMembers(r *http.Request) (any, error) {
 	return inTime(r.Context(), s.conf.Members)
 }
 
-func (s *Server) getEras(*http.Request) (any, error) { return s.conf.Eras() }
+func (s *reports) getEras(*http.Request) (any, error) { return s.conf.Eras() }
 
-func (s *Server) getEpochs(r *http.Request) (any, error) {
+func (s *reports) getEpochs(r *http.Request) (any, error) {
 	return inTime(r.Context(), s.conf.Node.Epochs)
 }
 
-func (s *Server) getEpoch(r *http.Request) (any, error) {
+func (s *reports) getEpoch(r *http.Request) (any, error) {
 	epoch, err := strconv.ParseUint(r.PathValue("epoch"), 10, 64)
 	if err != nil {
 		return nil, problemf(http.StatusBadRequest, "%q is not an epoch", short(r.PathValue("epoch"))).
@@ -107,9 +117,9 @@ func (s *Server) getEpoch(r *http.Request) (any, error) {
 	return view, err
 }
 
-func (s *Server) getActivity(*http.Request) (any, error) { return s.conf.Node.Activity(), nil }
+func (s *reports) getActivity(*http.Request) (any, error) { return s.conf.Node.Activity(), nil }
 
-func (s *Server) getLinks(r *http.Request) (any, error) {
+func (s *reports) getLinks(r *http.Request) (any, error) {
 	links, err := inTime(r.Context(), s.conf.Node.Links)
 	for i, v := range links.Views {
 		links.Views[i].Error = short(v.Error) // a peer may have chosen the words
@@ -118,7 +128,7 @@ func (s *Server) getLinks(r *http.Request) (any, error) {
 }
 
 // getStats returns counters for benchmarks.
-func (s *Server) getStats(r *http.Request) (any, error) {
+func (s *reports) getStats(r *http.Request) (any, error) {
 	stats := s.conf.Node.Stats()
 	stats.CPU, stats.RSS = cpu(), resident()
 	stats.Allocations, stats.Allocated = allocated()

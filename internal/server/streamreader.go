@@ -20,8 +20,8 @@ import (
 const listCost = 4
 
 // readList reads the whole body of an ordered stream. The caller must release the incomingBody.
-func (s *Server) readList(w *reply, r *http.Request) ([]batch.Value, *incomingBody, error) {
-	body, err := s.readBody(w, r, api.MaxOrdered, func() error {
+func (s *submitService) readList(w *reply, r *http.Request) ([]batch.Value, *incomingBody, error) {
+	body, err := s.bodies.readBody(w, r, api.MaxOrdered, func() error {
 		return problemf(http.StatusRequestEntityTooLarge, "an ordered stream has at most %d bytes", api.MaxOrdered).
 			withHint("send the rest when these values are in the log")
 	})
@@ -194,7 +194,7 @@ func (st *valueStream) submitLarge(ctx context.Context, id batch.ValueID, length
 	}
 	// Reserve the room for a large value at once. If streams held a part and waited for more, they
 	// could wait for each other.
-	room := reservation{of: st.bodies.quota, client: st.client}
+	room := st.bodies.reserveUnserved(st.client)
 	if err := st.retry(ctx, func() bool { return room.acquire(length) || st.bodies.cutSlowest(nil) && room.acquire(length) }); err != nil {
 		return err
 	}

@@ -5,9 +5,9 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"log/slog"
 	"net/http"
 	"strconv"
-	"strings"
 	"time"
 
 	"abad/api"
@@ -19,10 +19,6 @@ import (
 	"abad/internal/transparency/tiles"
 )
 
-// tlogPrefix begins the paths of the transparency log. They need no token: such a log is for strangers, and a request
-// for a cosignature is signed.
-const tlogPrefix = "/tlog/"
-
 const (
 	plainText = "text/plain; charset=utf-8"
 	// findPatience is how long a follower looks for a value whose receipt may be faster than its block, and findPause how often.
@@ -32,59 +28,33 @@ const (
 	checkpointPatience = 30 * time.Second
 )
 
-// forStrangers reports whether a request is for the files of the transparency log, or for a cosignature. What guards the API
-// against proxies, other names and other sites' pages has nothing to guard there. Other routes match some paths below /tlog/.
-func (s *Server) forStrangers(r *http.Request) bool {
-	if s.conf.Tlog == nil {
-		return false
-	}
-	name, below := strings.CutPrefix(r.URL.EscapedPath(), tlogPrefix)
-	return below && (name == transparency.CheckpointFile || name == transparency.PolicyFile || name == "add-checkpoint" || strings.HasPrefix(name, "tile/"))
+// tlogConfig is what a [tlogService] needs.
+type tlogConfig struct {
+	Source Source
+	Tlog   *transparency.Log
+	// These quotas are shared with other parts. Tiles count as readers, requests for cosignatures as watchers, and
+	// those for proofs as waiting submissions.
+	Readers, Watchers, Waiting *quota
+	Bodies                     *incomingBodies
+	Log                        *slog.Logger
 }
 
-// withOpenTlog lets every page read the transparency log, errors too. All other requests go to rest.
-func (s *Server) withOpenTlog(routes, rest http.Handler) http.Handler {
-	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if !s.forStrangers(r) {
-			rest.ServeHTTP(w, r)
-			return
-		}
-		h := w.Header()
-		h.Set("Access-Control-Allow-Origin", "*") // whatever the request says, since caches keep tiles for all
-		h.Set("Access-Control-Expose-Headers", "Retry-After")
-		if r.Method != http.MethodOptions {
-			routes.ServeHTTP(w, r)
-			return
-		}
-		h.Set("Access-Control-Allow-Headers", "*")
-		h.Set("Access-Control-Max-Age", strconv.Itoa(int(preflightAge.Seconds())))
-		w.WriteHeader(http.StatusNoContent)
-	})
+// damageLogPause is the least time between two log lines about damage.
+const damageLogPause = 10 * time.Second
+
+// tlogService serves the transparency log.
+type tlogService struct {
+	conf   tlogConfig
+	damage pace.Throttle[string]
 }
 
-func (s *Server) tlogPaths() map[string]methods {
-	return map[string]methods{
-		"/tlog/checkpoint":           {http.MethodGet: s.tlogFile(transparency.CheckpointFile)},
-		"/tlog/policy":               {http.MethodGet: s.tlogFile(transparency.PolicyFile)},
-		"/tlog/tile/{path...}":       {http.MethodGet: s.getTile},
-		"/tlog/add-checkpoint":       {http.MethodPost: s.addCheckpoint},
-		"/v1/values/{id}/tlog-proof": {http.MethodGet: bare(s.getTlogProof)},
-	}
+// newTlogService starts nothing.
+func newTlogService(conf tlogConfig) *tlogService {
+	return &tlogService{conf: conf, damage: pace.Throttle[string]{Period: damageLogPause}}
 }
 
-// onlyWithTiles takes the place of these on all other servers. The status is not 404, which says that there is no such value.
-func onlyWithTiles(*reply, *http.Request) error {
-	return problemf(http.StatusForbidden, "there is no transparency log here").withCode(api.CodeNoTlog).withHint("ask a follower that was started with --tiles")
-}
-
-func answerText(w *reply, status int, kind string, text []byte) {
-	setHeaders(w, kind)
-	w.Header().Set("Content-Length", strconv.Itoa(len(text)))
-	w.WriteHeader(status)
-	_, _ = w.Write(text) // an error means that the client has gone
-}
-
-func (s *Server) tlogFile(name string) handle {
+// file serves the checkpoint or the policy.
+func (s *tlogService) file(name string) handle {
 	return func(w *reply, r *http.Request) error {
 		text, err := s.conf.Tlog.File(name)
 		if errors.Is(err, fs.ErrNotExist) {
@@ -102,12 +72,12 @@ func noCheckpoint(format string, args ...any) *problem {
 		withHint("a checkpoint needs the cosignatures that the policy requires; the follower's log shows which are missing").withRetry()
 }
 
-func (s *Server) getTile(w *reply, r *http.Request) error {
+func (s *tlogService) getTile(w *reply, r *http.Request) error {
 	t, err := tiles.ParsePath("tile/" + r.PathValue("path"))
 	if err != nil {
 		return problemf(http.StatusNotFound, "%s", err).withHint("names are like tile/0/000, tile/1/x001/234.p/5 and tile/entries/000")
 	}
-	reserved, err := s.admitReader(w, s.readers, manyReaders)
+	reserved, err := s.conf.Readers.admitReader(w, manyReaders)
 	if err != nil {
 		return err
 	}
@@ -133,28 +103,28 @@ func (s *Server) getTile(w *reply, r *http.Request) error {
 }
 
 // tlogError tells the client of damage, and the operator what to do. Anybody can trigger the log line, so it is throttled.
-func (s *Server) tlogError(err error) error {
+func (s *tlogService) tlogError(err error) error {
 	if !errors.Is(err, transparency.ErrDamaged) {
 		return err
 	}
-	if due, _ := s.refused.lines.Allow("damage", time.Now()); due {
-		s.log.Error("damage was detected while serving a request", "err", err)
+	if due, _ := s.damage.Allow("damage", time.Now()); due {
+		s.conf.Log.Error("damage was detected while serving a request", "err", err)
 	}
 	return problemf(http.StatusInternalServerError, "%s", transparency.ErrDamaged).withHint("ask another member's follower; this follower's log shows how to repair it")
 }
 
-func (s *Server) addCheckpoint(w *reply, r *http.Request) error {
+func (s *tlogService) addCheckpoint(w *reply, r *http.Request) error {
 	// Read first: behind a proxy, strangers share the members' quota, and slow bodies would use it up.
-	request, err := s.readBody(w, r, c2sp.MaxRequest, func() error {
+	request, err := s.conf.Bodies.readBody(w, r, c2sp.MaxRequest, func() error {
 		return problemf(http.StatusRequestEntityTooLarge, "the request is over the limit of %d bytes", c2sp.MaxRequest)
 	})
 	defer request.cost.release()
 	if err != nil {
 		return err
 	}
-	reserved := s.watchers.reserve(w)
+	reserved := s.conf.Watchers.reserve(w)
 	if !reserved.acquire(1) {
-		return s.watchers.full("too many requests are waiting for cosignatures")
+		return s.conf.Watchers.full("too many requests are waiting for cosignatures")
 	}
 	defer reserved.release()
 	line, err := s.conf.Tlog.Cosign(r.Context(), request.payload)
@@ -175,14 +145,14 @@ func (s *Server) addCheckpoint(w *reply, r *http.Request) error {
 }
 
 // getTlogProof waits for the value and for a checkpoint, because clients ask right after a node has given them the receipt.
-func (s *Server) getTlogProof(w *reply, r *http.Request) error {
+func (s *tlogService) getTlogProof(w *reply, r *http.Request) error {
 	id, err := pathID(r)
 	if err != nil {
 		return err
 	}
-	reserved := s.waiting.reserve(w) // not watchers: proofs wait for the cosignatures, which need that quota
+	reserved := s.conf.Waiting.reserve(w) // not watchers: proofs wait for the cosignatures, which need that quota
 	if !reserved.acquire(1) {
-		return s.waiting.full("too many requests are waiting for a checkpoint")
+		return s.conf.Waiting.full("too many requests are waiting for a checkpoint")
 	}
 	defer reserved.release()
 	ctx, cancel := context.WithTimeoutCause(r.Context(), checkpointPatience, errNoStatus)
@@ -191,7 +161,7 @@ func (s *Server) getTlogProof(w *reply, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	block, err := s.source.Block(place.Block)
+	block, err := s.conf.Source.Block(place.Block)
 	if err != nil {
 		return err
 	}
@@ -206,32 +176,32 @@ func (s *Server) getTlogProof(w *reply, r *http.Request) error {
 }
 
 // findSoon finds a value that is in the log, or comes within [findPatience].
-func (s *Server) findSoon(r *http.Request, id batch.ValueID) (logstore.Receipt, error) {
+func (s *tlogService) findSoon(r *http.Request, id batch.ValueID) (logstore.Receipt, error) {
 	ctx := r.Context()
 	soon, cancel := context.WithTimeout(ctx, findPatience)
 	defer cancel()
 	for {
-		height := s.source.Height()
-		place, err := s.source.Find(ctx, id)
+		height := s.conf.Source.Height()
+		place, err := s.conf.Source.Find(ctx, id)
 		if !errors.Is(err, logstore.ErrNotFound) && !errors.Is(err, logstore.ErrUnsure) && !errors.Is(err, logstore.ErrPruned) {
 			return place, err
 		}
-		if pace.Sleep(soon, findPause) != nil || s.source.WaitHeight(soon, height+1) != nil {
+		if pace.Sleep(soon, findPause) != nil || s.conf.Source.WaitHeight(soon, height+1) != nil {
 			return place, s.notFoundSoon(r, id, height, err)
 		}
 	}
 }
 
 // notFoundSoon says that a value is not in the log only if the follower can know that.
-func (s *Server) notFoundSoon(r *http.Request, id batch.ValueID, height uint64, err error) error {
+func (s *tlogService) notFoundSoon(r *http.Request, id batch.ValueID, height uint64, err error) error {
 	ctx := r.Context()
 	if errors.Is(context.Cause(ctx), errStopping) { // as at the end of an era
 		return stopping()
 	}
 	if !errors.Is(err, logstore.ErrNotFound) {
-		return s.cannotRead(err)
+		return cannotRead(s.conf.Source, err)
 	}
-	if status, err := s.source.Status(ctx); err != nil || !status.Ready {
+	if status, err := s.conf.Source.Status(ctx); err != nil || !status.Ready {
 		return problemf(http.StatusServiceUnavailable, "this follower does not have value %s, and is not up to date", id).withCode(api.CodeUnsure).withHint("abad status shows why; retry").withRetry()
 	}
 	return notInLog(r, id, height)

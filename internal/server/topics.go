@@ -21,37 +21,6 @@ import (
 	"abad/topic"
 )
 
-// The paths of topics. Names may contain slashes.
-const (
-	topicPath       = "/v1/topics/{name...}"
-	topicStreamPath = "/v1/topic-stream/{name...}"
-)
-
-// explainTopics returns the answer for an error of package topics, or nil.
-func explainTopics(err error) *problem {
-	switch {
-	case errors.Is(err, topic.ErrOldRules):
-		return problemf(http.StatusNotImplemented, "%s", topic.ErrOldRules).withCode(api.CodeNoTopics).
-			withHint("upgrade all nodes, and then run abad member renew to activate the newest protocol version")
-	case errors.Is(err, topics.ErrBadEntry):
-		return problemf(http.StatusUnprocessableEntity, "%s", err).withCode(api.CodeBadEntry).withHint("nothing was submitted; docs/topics.md has the format")
-	case errors.Is(err, topics.ErrUnavailable):
-		return problemf(http.StatusServiceUnavailable, "%s", short(err.Error())).withRetry().
-			withHint("retry, or ask another node; an entry counts once, however often it is sent")
-	case errors.Is(err, topics.ErrUnsigned):
-		return problemf(http.StatusServiceUnavailable, "%s", err).withCode(api.CodeUncertified).withRetry().withHint("a proof requires the shares of f+1 nodes")
-	}
-	return nil
-}
-
-func pathTopic(r *http.Request) (string, error) {
-	name := r.PathValue("name")
-	if err := topic.CheckName(name); err != nil {
-		return "", problemf(http.StatusBadRequest, "%s", err)
-	}
-	return name, nil
-}
-
 // parseTopicQuery undoes [api.TopicQuery.Parameters]. It allows some more parameters, and returns them all.
 func parseTopicQuery(r *http.Request, more ...string) (q api.TopicQuery, given url.Values, err error) {
 	if q.Topic, err = pathTopic(r); err != nil {
@@ -104,16 +73,8 @@ func parseWriter(text string) (topic.Key, error) {
 	return key, err
 }
 
-// parseSwitch is [parseTruth] for a parameter that must have a value.
-func parseSwitch(q url.Values, name string) (bool, error) {
-	if !q.Has(name) {
-		return false, nil
-	}
-	return truth(name+"=", q.Get(name))
-}
-
 // fromTheEnd gives last=0 its meaning, which a query has no way to say: it begins after the items that its list has now.
-func (s *Server) fromTheEnd(r *http.Request, q api.TopicQuery, given url.Values) (api.TopicQuery, error) {
+func (s *logService) fromTheEnd(r *http.Request, q api.TopicQuery, given url.Values) (api.TopicQuery, error) {
 	if !given.Has("last") || q.Last > 0 {
 		return q, nil
 	}
@@ -123,19 +84,7 @@ func (s *Server) fromTheEnd(r *http.Request, q api.TopicQuery, given url.Values)
 	return q, err
 }
 
-// parseNumber returns 0 for a parameter that is absent.
-func parseNumber(q url.Values, name string) (uint64, error) {
-	if !q.Has(name) {
-		return 0, nil
-	}
-	n, err := strconv.ParseUint(q.Get(name), 10, 64)
-	if err != nil {
-		return 0, problemf(http.StatusBadRequest, "%s=%s: is not a number", name, short(q.Get(name))).withHint("write it in plain digits")
-	}
-	return n, nil
-}
-
-func (s *Server) getTopic(w *reply, r *http.Request) error {
+func (s *logService) getTopic(w *reply, r *http.Request) error {
 	q, given, err := parseTopicQuery(r, "limit", "wait", "proof", "height")
 	wait, badWait := parseWait(given)
 	proved, badProof := parseSwitch(given, "proof")
@@ -147,10 +96,10 @@ func (s *Server) getTopic(w *reply, r *http.Request) error {
 		return err
 	}
 	t := s.source.Topics()
-	if err := s.waitAtMost(w, r, wait, func(ctx context.Context) error { return t.WaitEntries(ctx, q) }); err != nil {
+	if err := s.watchers.waitAtMost(w, r, wait, func(ctx context.Context) error { return t.WaitEntries(ctx, q) }); err != nil {
 		return err
 	}
-	reserved, err := s.admitReader(w, s.readers, manyReaders)
+	reserved, err := s.readers.admitReader(w, manyReaders)
 	if err != nil {
 		return err
 	}
@@ -168,7 +117,7 @@ func (s *Server) getTopic(w *reply, r *http.Request) error {
 }
 
 // topicRead reads a page that takes its memory from a reservation, and has references in place of large values.
-func (s *Server) topicRead(memory *reservation) topics.Read {
+func (s *logService) topicRead(memory *reservation) topics.Read {
 	return topics.Read{Turn: s.readersTurn, Room: room(memory), Replace: func(e api.TopicEntry) []byte {
 		if len(e.Value) <= inlineBytes {
 			return e.Value
@@ -177,14 +126,31 @@ func (s *Server) topicRead(memory *reservation) topics.Read {
 	}}
 }
 
+// room returns a function for [topics.Read].Room. A page grows beyond a piece only while there is memory for it. So
+// nobody is refused for lack of memory: pages get shorter.
+func room(memory *reservation) func(bytes int) bool {
+	free := pieceBytes
+	return func(bytes int) bool {
+		for free -= pageCopies * bytes; free < 0; free += pieceBytes {
+			if !memory.acquire(pieceBytes) {
+				return false
+			}
+		}
+		return true
+	}
+}
+
+// pageCopies is the memory of a page of topics, as a multiple of its bytes: the page, and twice its JSON.
+const pageCopies = 4
+
 // readersTurn is [topics.Read].Turn.
-func (s *Server) readersTurn(ctx context.Context) (end func(), err error) {
+func (s *logService) readersTurn(ctx context.Context) (end func(), err error) {
 	ended, err := s.reader.awaitTurn(ctx)
 	return func() { ended(0) }, err
 }
 
 // getTopicStream sends entries as server-sent events. The id of an event is its place in the list, from 1.
-func (s *Server) getTopicStream(w *reply, r *http.Request) error {
+func (s *logService) getTopicStream(w *reply, r *http.Request) error {
 	q, given, err := parseTopicQuery(r)
 	last, repeated := oneHeader(r, "Last-Event-ID")
 	if err := cmp.Or(err, repeated); err != nil {
@@ -202,7 +168,7 @@ func (s *Server) getTopicStream(w *reply, r *http.Request) error {
 		}
 		head += fmt.Sprintf("id: %d\n\n", q.Offset) // or a reader that reconnects before its first entry would skip some
 	}
-	reserved, err := s.admitReader(w, s.readers, manyReaders)
+	reserved, err := s.readers.admitReader(w, manyReaders)
 	if err != nil {
 		return err
 	}
@@ -231,7 +197,7 @@ func (s *Server) getTopicStream(w *reply, r *http.Request) error {
 	}
 }
 
-func (s *Server) listTopics(w *reply, r *http.Request) error {
+func (s *logService) listTopics(w *reply, r *http.Request) error {
 	q, err := query(r, "prefix", "after", "limit")
 	if err != nil {
 		return err
@@ -240,7 +206,7 @@ func (s *Server) listTopics(w *reply, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	reserved, err := s.admitReader(w, s.readers, manyReaders)
+	reserved, err := s.readers.admitReader(w, manyReaders)
 	if err != nil {
 		return err
 	}
@@ -255,7 +221,7 @@ func (s *Server) listTopics(w *reply, r *http.Request) error {
 }
 
 // getTopicRecords answers a follower.
-func (s *Server) getTopicRecords(w *reply, r *http.Request) error {
+func (s *logService) getTopicRecords(w *reply, r *http.Request) error {
 	q, err := query(r, "height", "from")
 	height, badHeight := parseNumber(q, "height")
 	from, badFrom := parseNumber(q, "from")
@@ -271,7 +237,7 @@ func (s *Server) getTopicRecords(w *reply, r *http.Request) error {
 }
 
 // getTopicValues answers a follower.
-func (s *Server) getTopicValues(w *reply, r *http.Request) error {
+func (s *logService) getTopicValues(w *reply, r *http.Request) error {
 	q, err := query(r, "places")
 	if err != nil {
 		return err

@@ -5,28 +5,18 @@ import (
 	"context"
 	"encoding/hex"
 	"errors"
-	"fmt"
 	"net/http"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
-	"abad/internal/node/mempool"
-
 	"abad/api"
 	"abad/batch"
 	"abad/internal/log/logstore"
-	"abad/ledger"
+	"abad/internal/node/mempool"
 	"abad/seal"
 	"abad/topic"
-)
-
-// How long a submission waits for its block by default, and at most. Proxies and firewalls would
-// cut off longer requests.
-const (
-	defaultWait = 30 * time.Second
-	maxWait     = 5 * time.Minute
 )
 
 // queryPatience returns how long a submission waits for its block; 0: not at all.
@@ -59,7 +49,7 @@ func queryPatience(r *http.Request) (time.Duration, error) {
 	return d, nil
 }
 
-func (s *Server) postValue(w *reply, r *http.Request) error {
+func (s *submitService) postValue(w *reply, r *http.Request) error {
 	wait, err := queryPatience(r)
 	if err != nil {
 		return err
@@ -72,7 +62,7 @@ func (s *Server) postValue(w *reply, r *http.Request) error {
 	}
 	w.taken = true
 	if wait == 0 || sent.sealed != nil {
-		r = w.body.lease.watch(r, leaseCheck)
+		r = w.watch(r, leaseCheck)
 	}
 	if wait == 0 {
 		return answerPending(w, r, sent.ticket, sent.id)
@@ -88,12 +78,10 @@ type enqueued struct {
 	held   time.Duration // for how long it has waited for room on the links
 }
 
-const manyWait = "too many submissions are waiting on this node"
-
 // enqueue reads the value, reserves room for a waiting submission and gives the value to the node.
 // Then the body is no longer needed, so a waiting submission holds no payload. While its body
 // arrives, a submission does not count as waiting. patience is how long it waits for room on the links.
-func (s *Server) enqueue(w *reply, r *http.Request, reserved *reservation, patience time.Duration) (sent enqueued, err error) {
+func (s *submitService) enqueue(w *reply, r *http.Request, reserved *reservation, patience time.Duration) (sent enqueued, err error) {
 	name, err := headerID(r)
 	if err != nil {
 		return sent, err
@@ -102,7 +90,7 @@ func (s *Server) enqueue(w *reply, r *http.Request, reserved *reservation, patie
 	if err != nil {
 		return sent, err
 	}
-	body, err := s.readValue(w, r)
+	body, err := readValue(w, r, s.bodies, s.node.Limits().MaxValue)
 	defer body.cost.release()
 	if err != nil {
 		return sent, err
@@ -112,7 +100,7 @@ func (s *Server) enqueue(w *reply, r *http.Request, reserved *reservation, patie
 	case name == nil && body.id == nil:
 		id, sealed := seal.ID(body.payload) // it counts under no other
 		if !sealed {
-			id = s.conf.Node.NewID()
+			id = s.node.NewID()
 		}
 		name = &id
 	case name == nil:
@@ -126,7 +114,7 @@ func (s *Server) enqueue(w *reply, r *http.Request, reserved *reservation, patie
 	}
 	came, v := time.Now(), batch.Value{ID: *name, Payload: body.payload}
 	if seal.Is(v.Payload) { // it may have to wait for its turn
-		r = w.body.lease.watch(r, leaseCheck)
+		r = w.watch(r, leaseCheck)
 	}
 	if _, err := s.sealers.await(r.Context(), w.client, v); err != nil {
 		return sent, err
@@ -154,15 +142,6 @@ func headerID(r *http.Request) (*batch.ValueID, error) {
 	return parseID("the header "+api.IDHeader, given[0])
 }
 
-func parseID(where, text string) (*batch.ValueID, error) {
-	id, err := batch.ParseID(text)
-	if err != nil {
-		return nil, problemf(http.StatusBadRequest, "%s: %s", where, err).
-			withHint("a version 7 UUID is best; omit it to have one generated")
-	}
-	return &id, nil
-}
-
 // answerPending answers once the value is on the node's disk.
 func answerPending(w *reply, r *http.Request, ticket Ticket, id batch.ValueID) error {
 	ctx, cancel := context.WithTimeoutCause(r.Context(), statusTimeout, errNotKept)
@@ -178,10 +157,10 @@ var errNotKept = problemf(http.StatusServiceUnavailable, "after %s the value is 
 	withHint("submit it again under the same id, here or at another node")
 
 // answerReceipt answers when the value is in a block, or with 202 when the time is up.
-func (s *Server) answerReceipt(w *reply, r *http.Request, sent enqueued, wait time.Duration) error {
+func (s *submitService) answerReceipt(w *reply, r *http.Request, sent enqueued, wait time.Duration) error {
 	receipt, late, err := awaitReceipt(r.Context(), sent.ticket, min(wait, leaseCheck))
 	if late {
-		r = w.body.lease.watch(r, 0)
+		r = w.watch(r, 0)
 		if receipt, late, err = awaitReceipt(r.Context(), sent.ticket, wait-leaseCheck); late {
 			return answerPending(w, r, sent.ticket, sent.id)
 		}
@@ -202,11 +181,11 @@ func awaitReceipt(ctx context.Context, ticket Ticket, wait time.Duration) (_ mem
 }
 
 // sealedState returns what a receipt says of a value with this claim, which is nil for a plain one.
-func (s *Server) sealedState(receipt mempool.Receipt, c *claim) api.Sealed {
+func (s *submitService) sealedState(receipt mempool.Receipt, c *claim) api.Sealed {
 	if c == nil {
 		return ""
 	}
-	return s.source.Sealed(receipt.Block, c.key, c.flaw)
+	return s.node.Sealed(receipt.Block, c.key, c.flaw)
 }
 
 // receiptSize is enough for nearly all receipts.
@@ -237,8 +216,8 @@ func appendReceiptMembers(buf []byte, id batch.ValueID, r mempool.Receipt, seale
 //
 // Only nodes put records into the log. All nodes check the signature of each record, and a client
 // could keep them busy with forged ones for hours.
-func (s *Server) submit(ctx context.Context, from sender, came time.Time, ownIDs bool, vs ...batch.Value) (Ticket, error) {
-	isEntry := func(v batch.Value) bool { return topic.Is(v.Payload) && s.source.Topics().Enabled() == nil }
+func (s *submitService) submit(ctx context.Context, from sender, came time.Time, ownIDs bool, vs ...batch.Value) (Ticket, error) {
+	isEntry := func(v batch.Value) bool { return topic.Is(v.Payload) && s.node.Topics().Enabled() == nil }
 	switch record := slices.IndexFunc(vs, func(v batch.Value) bool { return recordType(v.Payload) != "" || isEntry(v) }); {
 	case record == 0 && isEntry(vs[0]):
 		return nil, problemf(http.StatusUnprocessableEntity, "the value is an entry of a topic").withCode(api.CodeBadEntry).withHint("POST it to /v1/topics/NAME")
@@ -251,7 +230,7 @@ func (s *Server) submit(ctx context.Context, from sender, came time.Time, ownIDs
 	if !ownIDs {
 		vs = vs[:s.recent.countUnambiguous(vs)]
 	}
-	alike, known, err := s.conf.Node.Recall(logstore.ForClient(ctx, from.client), ownIDs, vs...)
+	alike, known, err := s.node.Recall(logstore.ForClient(ctx, from.client), ownIDs, vs...)
 	if errors.Is(err, mempool.ErrIDTaken) && s.recent.has(vs[0]) { // the other value came later, and this one may still get in
 		alike, err = 1, nil
 	}
@@ -276,66 +255,3 @@ func (s *Server) submit(ctx context.Context, from sender, came time.Time, ownIDs
 // ownIDs reports whether the client has made the ids for these values. Then another payload under one of them is
 // somebody else's, who must not be able to use the id up.
 func ownIDs(r *http.Request) (bool, error) { return headerTruth(r, api.OwnIDHeader) }
-
-// getValue returns the state of a value to a client that has its id but no receipt.
-func (s *Server) getValue(r *http.Request) (any, error) {
-	id, err := pathID(r)
-	if err != nil {
-		return nil, err
-	}
-	place, err := s.find(r, id)
-	if err == nil {
-		return api.Value{ID: id, State: api.Decided, Block: place.Block, Index: place.Index, Others: place.Others}, nil
-	}
-	if h, ok := s.recent.find(id); ok {
-		now, cancel := context.WithCancel(r.Context())
-		cancel() // so that Wait does not wait
-		retry := mayBePrunedRetry(id, err)
-		switch receipt, err := h.ticket.Wait(now, h.at); {
-		case err == nil: // ahead of this node's log, or pruned
-			return api.Value{ID: id, State: api.Decided, Block: receipt.Block, Index: receipt.Index}, nil
-		case errors.Is(err, context.Canceled) && !retry:
-			return api.Value{ID: id, State: api.Undecided}, nil
-		}
-	}
-	return nil, err
-}
-
-// mayBePrunedRetry reports whether an accepted value may be in a pruned block already, given the error of [Server.find]. An id
-// without a birth counts as new once it is pruned.
-func mayBePrunedRetry(id batch.ValueID, notFound error) bool {
-	p, is := errors.AsType[*problem](notFound)
-	_, hasHeight := id.Height()
-	return is && p.code == api.CodePruned && (hasHeight || ledger.TimeOf(id.Birth()) > 0)
-}
-
-// find returns the first value with an id, or the answer for a client.
-func (s *Server) find(r *http.Request, id batch.ValueID) (logstore.Receipt, error) {
-	height := s.source.Height()
-	place, err := inTime(r.Context(), func(ctx context.Context) (logstore.Receipt, error) { return s.source.Find(ctx, id) })
-	switch {
-	case errors.Is(err, logstore.ErrNotFound):
-		return place, notInLog(r, id, height)
-	case prunedForGood(err):
-		return place, s.pruned(err, fmt.Sprintf("value %s may have been", id)).withHint("ask a node or follower that keeps all blocks")
-	}
-	return place, err
-}
-
-func pathID(r *http.Request) (id batch.ValueID, err error) {
-	if id, err = batch.ParseID(r.PathValue("id")); err != nil {
-		return id, problemf(http.StatusBadRequest, "%q is not a value id: %s", short(r.PathValue("id")), err)
-	}
-	return id, nil
-}
-
-// notInLog says that no block up to a height has a value. That it will never be there takes a 410 too.
-func notInLog(r *http.Request, id batch.ValueID, height uint64) error {
-	p := problemf(http.StatusNotFound, "value %s is not in the log", id).withHint("it can still be committed: send it again under its id; %s", whenNewID)
-	if _, fresh := freshAt(r); !fresh {
-		p.text = fmt.Sprintf("value %s is not in any block up to %d", id, height)
-		p.hint = "other nodes may have later blocks, which a linearizable read (fresh) includes; " + p.hint
-	}
-	p.height = &height
-	return p
-}

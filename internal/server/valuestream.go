@@ -41,7 +41,7 @@ const (
 
 // postStream takes values from one long request and answers each one when it is in a block. If a
 // client sends more than the node can take, the stream stops reading from it.
-func (s *Server) postStream(w *reply, r *http.Request) error {
+func (s *submitService) postStream(w *reply, r *http.Request) error {
 	control := http.NewResponseController(w)
 	// Do this first: an early refusal must not wait for the body, because the client may be waiting
 	// for the answer.
@@ -92,7 +92,7 @@ func (s *Server) postStream(w *reply, r *http.Request) error {
 	}
 	ctx, cancel := context.WithCancelCause(r.Context())
 	defer cancel(nil)
-	st := s.newValueStream(w.client, cancel, &w.body, w.SetReadDeadline)
+	st := s.newValueStream(w.client, cancel, w.Body(), w.SetReadDeadline)
 	st.list, st.body.came, st.codes, st.ownIDs = list, time.Now(), codes, own
 	st.limitRead(0)
 	setStreamHeaders(w, api.StreamType)
@@ -108,9 +108,7 @@ func (s *Server) postStream(w *reply, r *http.Request) error {
 	}
 	if p := st.refusal; p != nil && p.wait > 0 { // the answers have no room for it, and the header is gone
 		w.Header().Set(http.TrailerPrefix+"Retry-After", p.retryAfter())
-		if p.reason != "" {
-			s.refused.count(p.reason, w.client)
-		}
+		w.countRefusal(p)
 	}
 	return nil
 }
@@ -118,8 +116,8 @@ func (s *Server) postStream(w *reply, r *http.Request) error {
 // valueStream is a stream of submissions. read takes values from the client and gives them to the
 // node. collect waits for their results in order. write sends the answers.
 type valueStream struct {
-	submit   func(ctx context.Context, from sender, came time.Time, ownIDs bool, vs ...batch.Value) (Ticket, error) // see [Server.submit]
-	known    func(error) *problem                                                                                   // see [Server.explain]
+	submit   func(ctx context.Context, from sender, came time.Time, ownIDs bool, vs ...batch.Value) (Ticket, error) // see [submitService.submit]
+	known    func(error) *problem                                                                                   // see [submitConfig].Explain
 	maxValue int
 	bodies   *incomingBodies // for values that are larger than the buffer
 	sealers  *sealers
@@ -150,9 +148,9 @@ type valueStream struct {
 	unread    bool // nothing more will be read
 }
 
-func (s *Server) newValueStream(client string, cancel context.CancelCauseFunc, body io.Reader, deadline func(time.Time) error) *valueStream {
+func (s *submitService) newValueStream(client string, cancel context.CancelCauseFunc, body io.Reader, deadline func(time.Time) error) *valueStream {
 	st := &valueStream{
-		submit: s.submit, known: s.explain, maxValue: s.conf.Node.Limits().MaxValue, bodies: s.bodies, sealers: &s.sealers, log: s.log,
+		submit: s.submit, known: s.explain, maxValue: s.node.Limits().MaxValue, bodies: s.bodies, sealers: &s.sealers, log: s.log,
 		client: client, cancel: cancel, body: &timedReader{r: body}, deadline: deadline,
 		flight: make(chan promise, streamFlight), answered: make(chan struct{}, 1), ready: make(chan struct{}, 1),
 	}
