@@ -20,8 +20,6 @@ import (
 	"testing/synctest"
 	"time"
 
-	"abad/internal/node/mempool"
-
 	"github.com/quic-go/quic-go/testutils/simnet"
 
 	"abad/batch"
@@ -29,7 +27,9 @@ import (
 	"abad/internal/base/access"
 	"abad/internal/netem"
 	"abad/internal/node"
+	"abad/internal/node/mempool"
 	"abad/internal/server"
+	"abad/internal/server/submit"
 	"abad/internal/testing/apitest"
 	"abad/internal/testing/tier"
 	"abad/net/nettest"
@@ -180,13 +180,13 @@ type mute struct {
 	took func()
 }
 
-func (m mute) Enqueue(came time.Time, vs ...batch.Value) (server.Ticket, error) {
+func (m mute) Enqueue(came time.Time, vs ...batch.Value) (submit.Ticket, error) {
 	t, err := m.Log.Enqueue(came, vs...)
 	m.took()
 	return endless{t}, err
 }
 
-type endless struct{ server.Ticket }
+type endless struct{ submit.Ticket }
 
 func (endless) Wait(ctx context.Context, _ int) (mempool.Receipt, error) {
 	<-ctx.Done()
@@ -435,7 +435,7 @@ func TestRefusedValues(t *testing.T) {
 // picky is a node that finds all values too old.
 type picky struct{ *apitest.Log }
 
-func (picky) Enqueue(time.Time, ...batch.Value) (server.Ticket, error) {
+func (picky) Enqueue(time.Time, ...batch.Value) (submit.Ticket, error) {
 	return nil, mempool.ErrExpired
 }
 

@@ -4,10 +4,9 @@ import (
 	"context"
 	"time"
 
-	"abad/internal/node/mempool"
-
 	"abad/batch"
-	"abad/internal/server"
+	"abad/internal/node/mempool"
+	"abad/internal/server/submit"
 	"abad/internal/testing/apitest"
 )
 
@@ -15,7 +14,7 @@ import (
 // nothing. It is for measuring everything in front of a node.
 type instant struct{ *apitest.Log }
 
-func (instant) Enqueue(_ time.Time, vs ...batch.Value) (server.Ticket, error) {
+func (instant) Enqueue(_ time.Time, vs ...batch.Value) (submit.Ticket, error) {
 	return placed(len(vs)), nil
 }
 

@@ -16,6 +16,7 @@ import (
 
 	"abad/api"
 	"abad/internal/base/access"
+	"abad/internal/httpio"
 	"abad/internal/member/home"
 	"abad/internal/page"
 	"abad/internal/server"
@@ -179,7 +180,7 @@ func (p *progress) serve(dir string, conf home.Config, o Options) (stop func(), 
 	ended := make(chan struct{})
 	go func() {
 		defer close(ended)
-		_ = server.Serve(serving, &http.Server{Handler: mux}, listener, served.TLS, mostSpectators) // the founding goes on without it
+		_ = httpio.Serve(serving, &http.Server{Handler: mux}, listener, served.TLS, mostSpectators) // the founding goes on without it
 	}()
 	return func() { cancel(); <-ended }, nil
 }

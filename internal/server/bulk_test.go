@@ -16,15 +16,16 @@ import (
 	"testing/synctest"
 	"time"
 
-	"abad/internal/node/mempool"
-
 	"golang.org/x/text/encoding/unicode"
 
 	"abad/api"
 	"abad/batch"
 	"abad/internal/base/access"
 	"abad/internal/node"
+	"abad/internal/node/mempool"
 	"abad/internal/server"
+	"abad/internal/server/form"
+	"abad/internal/server/submit"
 	"abad/internal/testing/apitest"
 )
 
@@ -84,7 +85,7 @@ func textLines(texts ...string) string {
 func TestBulkAnswersEachLine(t *testing.T) {
 	s := serve(t, nil)
 	s.log.SetMaxValue(10)
-	longest := 10*server.JSONSpelling + server.JSONAround
+	longest := 10*form.JSONSpelling + form.JSONAround
 	padded := func(size int) string { return `{"text":"wide"` + strings.Repeat(" ", size-15) + "}" }
 	answers := wantLines(t, s.bulk("", strings.Join([]string{
 		`{"text":"one"}`, `{"value": "dHdv"}`, "", `three`, `{"text":""}`, `{"text":"0123456789"}`, `{"text":"0123456789a"}`,
@@ -239,7 +240,7 @@ func TestBulkWaits(t *testing.T) {
 
 		// Lines count as submissions that wait, and then hold no payload.
 		var stopped []string
-		for i := range server.LinesPerPlace + 1 {
+		for i := range submit.LinesPerPlace + 1 {
 			stopped = append(stopped, fmt.Sprint(i+1, ":stopping"))
 		}
 		answer := p.bulk("", strings.Repeat(textLines("a"), len(stopped)))
@@ -259,7 +260,7 @@ type filling struct {
 	err error
 }
 
-func (f filling) Enqueue(came time.Time, vs ...batch.Value) (server.Ticket, error) {
+func (f filling) Enqueue(came time.Time, vs ...batch.Value) (submit.Ticket, error) {
 	if f.Height() >= 2 {
 		return nil, f.err
 	}
@@ -281,7 +282,7 @@ func TestBulkAtAFullNode(t *testing.T) {
 // indexing takes three seconds for each value, as a node does whose index of ids is behind.
 type indexing struct{ *apitest.Log }
 
-func (indexing) Recall(context.Context, bool, ...batch.Value) (int, server.Ticket, error) {
+func (indexing) Recall(context.Context, bool, ...batch.Value) (int, submit.Ticket, error) {
 	time.Sleep(3 * time.Second)
 	return 1, nil, nil
 }
@@ -374,7 +375,7 @@ func BenchmarkBulk(b *testing.B) {
 // instant has receipts for all values at once, and keeps nothing.
 type instant struct{ *apitest.Log }
 
-func (instant) Enqueue(_ time.Time, vs ...batch.Value) (server.Ticket, error) {
+func (instant) Enqueue(_ time.Time, vs ...batch.Value) (submit.Ticket, error) {
 	return placed(len(vs)), nil
 }
 

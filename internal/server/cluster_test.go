@@ -7,7 +7,7 @@ import (
 
 	"abad/api"
 	"abad/internal/base/access"
-	"abad/internal/server"
+	"abad/internal/server/auth"
 )
 
 func TestRequestForAnotherCluster(t *testing.T) {
@@ -15,7 +15,7 @@ func TestRequestForAnotherCluster(t *testing.T) {
 	ours, theirs := s.log.Cluster().String(), strings.Repeat("ab", 32)
 	for path, methods := range s.srv.Paths() {
 		for _, method := range methods {
-			if server.Needed(path, method) != access.Nobody {
+			if auth.Needed(path, method) != access.Nobody {
 				s.want(s.call(method, path, "x", api.ClusterHeader, theirs), http.StatusPreconditionFailed, "is for cluster abababab")
 			}
 		}

@@ -15,6 +15,7 @@ import (
 
 	"abad/api"
 	"abad/internal/base/access"
+	"abad/internal/server/read"
 	"abad/internal/transparency"
 )
 
@@ -23,7 +24,7 @@ type Config struct {
 	Node Node
 	// Follower is served instead of Node, if that is nil: only the log, and nothing that a member of
 	// the cluster does.
-	Follower Source
+	Follower read.Source
 	// Tlog is served to everybody, below /tlog/. Nil: there is none.
 	Tlog *transparency.Log
 	// Metrics are served at /metrics. [New] adds those of the API. Nil: no metrics.

@@ -1,6 +1,26 @@
 // Package server is the HTTP API of a node. Package api defines its JSON documents, and package
 // client uses it.
 //
+// # Parts
+//
+// [Server] has the table of routes (routes.go) and the quotas that its parts share, and it turns the node's errors into
+// statuses (explain.go). The handlers are in the parts, none of which imports this package:
+//
+//	auth     roles, tokens, sessions and origins
+//	read     values, blocks, proofs, topics, beacons and the transparency log, also at followers
+//	submit   values and entries on their way into the log
+//	votes    decisions, agreements and attestations
+//	form     how requests spell values and ids, for the three above
+//	metrics  what /metrics says of a node or a follower
+//
+// Only the handlers about the process itself are here, in status.go and operations.go. Connections, quotas, bodies and
+// answers are in internal/httpio. This package may import the node and all layers below it.
+//
+// A new route needs a handler in its part, a line in the table in routes.go, and a description in openapi.json. Unless
+// [auth.Needed] lists it, GET needs the role read, and all other methods the role operate.
+//
+// # Routes
+//
 //	POST /v1/values             submit a value, wait until it is in a block
 //	POST /v1/values/stream      submit many on one connection, see package api
 //	POST /v1/bulk               submit many in JSON Lines, see package api
@@ -107,12 +127,12 @@
 //
 // [Limits] or a constant bounds everything: connections, waiting submissions, bodies in memory,
 // readers, and blocks in memory. Headers, bodies and each piece of an answer have deadlines. A reader gets
-// even a large value piece by piece, and a slow one holds only a piece; see reference.go. Requests over a limit do not wait, but get
+// even a large value piece by piece, and a slow one holds only a piece; see read/reference.go. Requests over a limit do not wait, but get
 // 429 at once.
 //
 // A limit is for one client, which is a token or an address; see [Limits]. Reading, submitting and
 // waiting for decisions have separate limits.
 //
 // The server speaks HTTP/1.1 and HTTP/2, the latter also without TLS. Limits and deadlines are the same
-// for both. Only a few connections may be of HTTP/2, because each holds many requests; see http2.go.
+// for both. Only a few connections may be of HTTP/2, because each holds many requests; see httpio/http2.go.
 package server

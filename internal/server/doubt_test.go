@@ -15,6 +15,7 @@ import (
 	"abad/internal/protocol/agree"
 	"abad/internal/protocol/decision"
 	"abad/internal/server"
+	"abad/internal/server/submit"
 	"abad/topic"
 )
 
@@ -100,7 +101,7 @@ type roomForOne struct {
 	full atomic.Bool
 }
 
-func (n *roomForOne) Enqueue(came time.Time, vs ...batch.Value) (server.Ticket, error) {
+func (n *roomForOne) Enqueue(came time.Time, vs ...batch.Value) (submit.Ticket, error) {
 	if n.full.Swap(true) {
 		return nil, mempool.ErrBusy
 	}

@@ -9,33 +9,8 @@ import (
 	"net/http/httptest"
 	"slices"
 
-	"abad/internal/base/access"
-)
-
-// Limits for tests of their boundaries.
-const (
-	MaxPageValues     = maxPageValues
-	PageBytes         = pageBytes
-	PieceBytes        = pieceBytes
-	Scanned           = scanned
-	Heartbeat         = heartbeat
-	ReadTimeout       = readTimeout
-	WriteTimeout      = writeTimeout
-	StallTime         = stallTime
-	InlineBytes       = inlineBytes
-	IdleTimeout       = idleTimeout
-	StatusTimeout     = statusTimeout
-	LingerPause       = lingerPause
-	MaxStreams        = maxStreams
-	StreamWindow      = streamWindow
-	SharedWindow      = sharedWindow
-	MaxValueStreams   = maxValueStreams
-	MaxFrame          = maxFrame
-	MaxHeader         = maxHeader
-	SharedPart        = sharedPart
-	SharedLingerPause = sharedLingerPause
-	JSONSpelling      = jsonSpelling
-	JSONAround        = jsonAround
+	"abad/internal/httpio"
+	"abad/internal/server/read"
 )
 
 // InUse returns how many submissions, bytes and readers are in use.
@@ -58,20 +33,11 @@ func (s *Server) Paths() map[string][]string {
 	return list
 }
 
-// Needed returns the role that a method of a path requires.
-func Needed(path, method string) access.Role { return needed(path, method) }
-
 // Answers returns the bytes that compressors and long pages hold.
 func (s *Server) Answers() int64 { return s.answers.Used() }
 
 // Short returns the number of short requests in progress.
 func (s *Server) Short() int64 { return s.others.Used() }
-
-const (
-	StreamFlight  = streamFlight
-	SealedRate    = sealedRate
-	LinesPerPlace = linesPerPlace
-)
 
 // ServeValues serves a stream of submissions without a connection.
 func (s *Server) ServeValues(ctx context.Context, body io.Reader) (answers []byte, err error) {
@@ -94,10 +60,10 @@ func FreshPaths() int { return len(freshPaths) }
 // FreshAt returns what a handler learns of the freshness of a request.
 func (s *Server) FreshAt(r *http.Request) (height uint64, is bool) {
 	s.router = http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		s.dispatch(r.Pattern, methods{http.MethodGet: func(_ *reply, r *http.Request) error {
-			height, is = freshAt(r)
+		s.dispatch(r.Pattern, methods{http.MethodGet: func(_ *httpio.Reply, r *http.Request) error {
+			height, is = read.FreshAt(r)
 			return nil
-		}})(w.(*reply), r)
+		}})(w.(*httpio.Reply), r)
 	})
 	s.ServeHTTP(httptest.NewRecorder(), r)
 	return height, is

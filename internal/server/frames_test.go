@@ -14,6 +14,7 @@ import (
 	"golang.org/x/net/http2/hpack"
 
 	"abad/internal/base/access"
+	"abad/internal/httpio"
 	"abad/internal/server"
 )
 
@@ -89,14 +90,14 @@ func (f *framed) request(method, path string, more ...string) uint32 {
 
 func TestStreamsOfAConnection(t *testing.T) {
 	framesInBubble(t, nil, func(t *testing.T, p *piped, f *framed) {
-		for range server.MaxStreams + 1 {
+		for range httpio.MaxStreams + 1 {
 			f.request("POST", "/v1/values")
 		}
 		synctest.Wait()
 		if len(f.reset) != 1 || f.reset[f.last] != http2.ErrCodeRefusedStream {
 			t.Errorf("these streams were reset: %v", f.reset)
 		}
-		if f.settings[http2.SettingInitialWindowSize] != server.StreamWindow || f.window+65535 != server.SharedWindow {
+		if f.settings[http2.SettingInitialWindowSize] != httpio.StreamWindow || f.window+65535 != httpio.SharedWindow {
 			t.Errorf("%v, and a window of %d", f.settings, f.window)
 		}
 	})
@@ -110,7 +111,7 @@ func TestValueStreamsOfAConnection(t *testing.T) {
 	framesInBubble(t, late, func(t *testing.T, p *piped, f *framed) {
 		f.WriteData(f.request("POST", "/v1/values/stream"), true, nil) // one that has ended does not count
 		time.Sleep(time.Second)
-		for range server.MaxValueStreams - 1 {
+		for range httpio.MaxValueStreams - 1 {
 			f.request("POST", "/v1/values/stream")
 		}
 		time.Sleep(time.Second)
@@ -123,7 +124,7 @@ func TestValueStreamsOfAConnection(t *testing.T) {
 		if got := f.status[a] + " " + f.status[b]; got != "200 429" && got != "429 200" || f.away == nil || *f.away != http2.ErrCodeNo {
 			t.Errorf("the last two got %s; GOAWAY: %v", got, f.away)
 		}
-		time.Sleep(2 * server.IdleTimeout)
+		time.Sleep(2 * httpio.IdleTimeout)
 		if synctest.Wait(); f.closed.Load() {
 			t.Error("the streams under way have lost their connection")
 		}
@@ -132,11 +133,11 @@ func TestValueStreamsOfAConnection(t *testing.T) {
 
 func TestLargeFrame(t *testing.T) {
 	framesInBubble(t, nil, func(t *testing.T, p *piped, f *framed) {
-		f.WriteData(f.request("POST", "/v1/values"), true, make([]byte, server.MaxFrame))
+		f.WriteData(f.request("POST", "/v1/values"), true, make([]byte, httpio.MaxFrame))
 		if synctest.Wait(); f.status[f.last] != "200" {
 			t.Errorf("the largest frame: %v", f.status)
 		}
-		go f.WriteData(f.request("POST", "/v1/values"), true, make([]byte, server.MaxFrame+1))
+		go f.WriteData(f.request("POST", "/v1/values"), true, make([]byte, httpio.MaxFrame+1))
 		if synctest.Wait(); f.away == nil || *f.away != http2.ErrCodeFrameSize {
 			t.Errorf("a larger one: %v", f.status)
 		}
@@ -145,7 +146,7 @@ func TestLargeFrame(t *testing.T) {
 
 func TestLongListOfHeaders(t *testing.T) {
 	framesInBubble(t, nil, func(t *testing.T, p *piped, f *framed) {
-		half := strings.Repeat("a", server.MaxHeader/2)
+		half := strings.Repeat("a", httpio.MaxHeader/2)
 		fits, long := f.request("GET", "/healthz", "a", half, "b", half), f.request("GET", "/healthz", "a", half, "b", half, "c", half[:200])
 		if synctest.Wait(); f.status[fits] != "200" || f.status[long] != "431" {
 			t.Error(f.status)
@@ -157,7 +158,7 @@ func TestLongListOfHeaders(t *testing.T) {
 func TestSlowListOfHeaders(t *testing.T) {
 	framesInBubble(t, nil, func(t *testing.T, p *piped, f *framed) {
 		f.WriteHeaders(http2.HeadersFrameParam{StreamID: 1, BlockFragment: []byte{0x82}})
-		time.Sleep(server.IdleTimeout - time.Second)
+		time.Sleep(httpio.IdleTimeout - time.Second)
 		if synctest.Wait(); f.closed.Load() {
 			t.Error("closed too early")
 		}
@@ -178,7 +179,7 @@ func TestDeafClient(t *testing.T) {
 		if synctest.Wait(); p.srv.InUse()[2] != 1 {
 			t.Fatalf("%v in use", p.srv.InUse())
 		}
-		time.Sleep(server.WriteTimeout + time.Second)
+		time.Sleep(httpio.WriteTimeout + time.Second)
 		if _, err := f.conn.Write([]byte{0}); err != io.ErrClosedPipe || p.srv.InUse()[2] != 0 {
 			t.Errorf("%v, %v in use", err, p.srv.InUse())
 		}
@@ -194,7 +195,7 @@ func TestDeafClientMakesRoom(t *testing.T) {
 		f.WritePing(false, [8]byte{})
 		synctest.Wait()
 		p.fill(1000, 10)
-		time.Sleep(server.StallTime + time.Second)
+		time.Sleep(httpio.StallTime + time.Second)
 		p.want(p.dial(head("GET", "/v1/log")), 429, "readers")
 		time.Sleep(2 * time.Second)
 		p.want(p.dial(head("GET", "/v1/log")), 200, "next")

@@ -3,6 +3,8 @@ package server
 import (
 	"context"
 	"net/http"
+
+	"abad/internal/httpio"
 )
 
 // catchUp waits until something that lags behind the blocks has reached a height.
@@ -39,7 +41,7 @@ func (s *Server) waitOutcomes(ctx context.Context, height uint64) error {
 }
 
 // freshen holds a request that may have the parameter, and has it, until the source is up to date.
-func (s *Server) freshen(w *reply, r *http.Request) (*http.Request, error) {
+func (s *Server) freshen(w *httpio.Reply, r *http.Request) (*http.Request, error) {
 	if r.URL.RawQuery == "" || r.Method != http.MethodGet && r.Method != http.MethodHead {
 		return r, nil
 	}
@@ -47,8 +49,8 @@ func (s *Server) freshen(w *reply, r *http.Request) (*http.Request, error) {
 	case !takes:
 		return r, nil
 	case rest == nil:
-		return s.reads.freshen(w, r, nil)
+		return s.reads.Freshen(w, r, nil)
 	default:
-		return s.reads.freshen(w, r, func(ctx context.Context, height uint64) error { return rest(s, ctx, height) })
+		return s.reads.Freshen(w, r, func(ctx context.Context, height uint64) error { return rest(s, ctx, height) })
 	}
 }

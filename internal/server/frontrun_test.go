@@ -4,11 +4,11 @@ import (
 	"context"
 	"testing"
 
-	"abad/internal/node/mempool"
-
 	"abad/api"
 	"abad/batch"
+	"abad/internal/node/mempool"
 	"abad/internal/server"
+	"abad/internal/server/submit"
 )
 
 // frontRun is a node whose log has other content under every id, once that is set.
@@ -17,7 +17,7 @@ type frontRun struct {
 	taken bool
 }
 
-func (f *frontRun) Recall(ctx context.Context, own bool, vs ...batch.Value) (int, server.Ticket, error) {
+func (f *frontRun) Recall(ctx context.Context, own bool, vs ...batch.Value) (int, submit.Ticket, error) {
 	if f.taken && !own {
 		return 0, nil, mempool.ErrIDTaken
 	}

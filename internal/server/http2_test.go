@@ -21,6 +21,7 @@ import (
 	"abad/api"
 	"abad/batch"
 	"abad/internal/base/access"
+	"abad/internal/httpio"
 	"abad/internal/page"
 	"abad/internal/server"
 	"abad/internal/testing/apitest"
@@ -88,7 +89,7 @@ func (c shared) works() {
 	c.t.Helper()
 	began := time.Now()
 	c.want("POST", "/v1/values", io.MultiReader(bytes.NewReader(make([]byte, 1<<20+1))), 413, "over the limit") // of unknown length
-	if took := time.Since(began); took > 2*server.SharedLingerPause {
+	if took := time.Since(began); took > 2*httpio.SharedLingerPause {
 		c.t.Errorf("other requests of the connection took %v", took)
 	}
 }
@@ -130,7 +131,7 @@ func TestStreamsWait(t *testing.T) {
 		synctest.Wait()
 		c.want("POST", "/v1/values", strings.NewReader("third"), 429, "too many submissions")
 		giveUp()
-		time.Sleep(2 * server.IdleTimeout) // no deadline ends the one that waits
+		time.Sleep(2 * httpio.IdleTimeout) // no deadline ends the one that waits
 		if p.srv.InUse()[0] != 1 {
 			t.Errorf("%v in use", p.srv.InUse())
 		}
@@ -145,7 +146,7 @@ func TestSlowStream(t *testing.T) {
 		began := time.Now()
 		c.want("POST", "/v1/values", stalled(), 408, "did not arrive")
 		c.want("POST", "/v1/values?wrong=1", stalled(), 400, "no parameter")
-		if took := time.Since(began); took != server.ReadTimeout+server.SharedLingerPause {
+		if took := time.Since(began); took != httpio.ReadTimeout+httpio.SharedLingerPause {
 			t.Errorf("after %v", took)
 		}
 		c.want("GET", "/healthz", nil, 200, "alive")
@@ -180,7 +181,7 @@ func TestStreamReaders(t *testing.T) {
 		if p.srv.InUse()[2] != 2 {
 			t.Errorf("%v in use", p.srv.InUse())
 		}
-		time.Sleep(server.WriteTimeout + server.IdleTimeout)
+		time.Sleep(httpio.WriteTimeout + httpio.IdleTimeout)
 		if p.srv.InUse()[2] != 1 {
 			t.Errorf("%v in use", p.srv.InUse())
 		}
@@ -199,7 +200,7 @@ func TestFullNodeLeavesTheConnectionOpen(t *testing.T) {
 	inBubble(t, nil, func(t *testing.T, p *piped, c shared) {
 		p.log.Busy(1 << 30)
 		var streams []*valueStream
-		for i := range server.MaxValueStreams - 1 { // after the last one the client would use another connection
+		for i := range httpio.MaxValueStreams - 1 { // after the last one the client would use another connection
 			v := c.values()
 			defer v.resp.Body.Close()
 			v.sent = i * 100
@@ -213,7 +214,7 @@ func TestFullNodeLeavesTheConnectionOpen(t *testing.T) {
 			}()
 			streams = append(streams, v)
 		}
-		time.Sleep(2 * server.ReadTimeout)
+		time.Sleep(2 * httpio.ReadTimeout)
 		c.works()
 		p.log.Busy(0)
 		for _, v := range streams {
@@ -225,7 +226,7 @@ func TestFullNodeLeavesTheConnectionOpen(t *testing.T) {
 			v.wantEnd()
 		}
 	})
-	if free := server.SharedWindow - server.MaxValueStreams*server.StreamWindow; free < server.StreamWindow {
+	if free := httpio.SharedWindow - httpio.MaxValueStreams*httpio.StreamWindow; free < httpio.StreamWindow {
 		t.Errorf("streams of values leave %d bytes of the window", free)
 	}
 }
@@ -236,7 +237,7 @@ func TestLargeValueWaitsInAStream(t *testing.T) {
 		p.log.Busy(1 << 30)
 		v := c.values()
 		v.send(strings.Repeat("x", 100_000))
-		time.Sleep(2 * server.ReadTimeout)
+		time.Sleep(2 * httpio.ReadTimeout)
 		p.log.Busy(0)
 		v.want("1.0")
 		v.send("next")
@@ -250,8 +251,8 @@ func TestLargeValueWaitsInAStream(t *testing.T) {
 // Bodies that nobody reads do not use up the window of the connection.
 func TestUnreadBodies(t *testing.T) {
 	inBubble(t, nil, func(t *testing.T, p *piped, c shared) {
-		for range server.SharedWindow/server.StreamWindow + 1 {
-			defer c.open("GET", "/v1/log/stream", bytes.NewReader(make([]byte, server.StreamWindow))).Body.Close()
+		for range httpio.SharedWindow/httpio.StreamWindow + 1 {
+			defer c.open("GET", "/v1/log/stream", bytes.NewReader(make([]byte, httpio.StreamWindow))).Body.Close()
 		}
 		synctest.Wait()
 		c.works()
@@ -308,7 +309,7 @@ func TestSharedConnectionKeepsItsPlace(t *testing.T) {
 
 // An address gets half of the places for shared connections, and they are free again after their end.
 func TestFewConnectionsAreShared(t *testing.T) {
-	inBubble(t, func(c *server.Config) { c.Limits.Connections = 4 * server.SharedPart }, func(t *testing.T, p *piped, first shared) {
+	inBubble(t, func(c *server.Config) { c.Limits.Connections = 4 * httpio.SharedPart }, func(t *testing.T, p *piped, first shared) {
 		try := func(address string, want bool) {
 			t.Helper()
 			conn := p.dialFrom(address, "PRI * ") // in two pieces
@@ -348,7 +349,7 @@ func secured(t *testing.T) (ofServer, ofClient *tls.Config) {
 // With TLS, a client that finds no place for a shared connection gets HTTP/1.1.
 func TestHTTP2IsOffered(t *testing.T) {
 	ofServer, ofClient := secured(t)
-	url, _ := apitest.Serve(t, server.Config{Node: apitest.New(), TLS: ofServer, Limits: server.Limits{Connections: 2 * server.SharedPart}})
+	url, _ := apitest.Serve(t, server.Config{Node: apitest.New(), TLS: ofServer, Limits: server.Limits{Connections: 2 * httpio.SharedPart}})
 	for i, c := range [][2]string{{"http/1.1", "http/1.1"}, {"h2 http/1.1", "h2"}, {"h2 http/1.1", "http/1.1"}, {"h2", "refused"}, {"", ""}} {
 		conf := ofClient.Clone()
 		conf.NextProtos = strings.Fields(c[0])

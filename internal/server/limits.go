@@ -1,6 +1,13 @@
 package server
 
-import "cmp"
+import (
+	"cmp"
+	"runtime/debug"
+
+	"github.com/KimMachineGun/automemlimit/memlimit"
+
+	"abad/internal/base/system"
+)
 
 // Limits bound what one client can use. A client is a token or an address. All clients together get
 // twice as much, and when others use a lot, a new client gets less. The zero value has good
@@ -48,4 +55,40 @@ func (l Limits) withDefaults() Limits {
 	l.Bodies = cmp.Or(l.Bodies, int64(min(32<<20, usableMemory()/32)))
 	l.Answers = cmp.Or(l.Answers, int64(min(64<<20, usableMemory()/16)))
 	return l
+}
+
+const (
+	// mostConnections is enough for the clients of a busy node. If the process can open only few
+	// files or has little memory, the limit is lower.
+	mostConnections = 10240
+	// connectionBytes is the memory of a waiting client: buffers, a goroutine and, with TLS, its
+	// state.
+	connectionBytes = 32 << 10
+	// connections may use 1/memoryPart of the memory.
+	memoryPart = 8
+	// otherFiles is enough for the links and the store, whose errors would stop the node. If the
+	// process can open few files, these get half of them.
+	otherFiles = 4096
+)
+
+// connectionLimit returns how many connections this process can have.
+func connectionLimit() int {
+	return connectionsFor(system.OpenFiles(), usableMemory())
+}
+
+func connectionsFor(files, memory uint64) int {
+	files -= min(files/2, otherFiles)
+	return int(max(1, min(mostConnections, files, memory/memoryPart/connectionBytes)))
+}
+
+// usableMemory returns the lowest limit on memory, in bytes: of Go (GOMEMLIMIT), of the machine,
+// and of the process's control groups.
+func usableMemory() uint64 {
+	least := uint64(debug.SetMemoryLimit(-1)) // a negative limit changes nothing
+	for _, limit := range []memlimit.Provider{memlimit.FromSystem, memlimit.FromCgroup} {
+		if n, err := limit(); err == nil { // otherwise there is none
+			least = min(least, n)
+		}
+	}
+	return least
 }

@@ -18,6 +18,7 @@ import (
 	"abad/api"
 	"abad/batch"
 	"abad/internal/base/access"
+	"abad/internal/httpio"
 	"abad/internal/server"
 )
 
@@ -58,7 +59,7 @@ func TestSlowBody(t *testing.T) {
 		began := time.Now()
 		conn := p.dial(head("POST", "/v1/values", "Content-Length: 10") + "hello")
 		p.want(conn, 408, "within 30s")
-		if took := time.Since(began); took != server.ReadTimeout {
+		if took := time.Since(began); took != httpio.ReadTimeout {
 			t.Errorf("after %s", took)
 		}
 	})
@@ -77,7 +78,7 @@ func TestRefusedBody(t *testing.T) {
 			if _, err := io.ReadAll(conn); err != nil {
 				t.Errorf("%s: %v", path, err)
 			}
-			if took := time.Since(began); took > server.LingerPause+time.Second {
+			if took := time.Since(began); took > httpio.LingerPause+time.Second {
 				t.Errorf("%s: after %s", path, took)
 			}
 		}
@@ -93,7 +94,7 @@ func TestSlowHeader(t *testing.T) {
 		if _, err := io.ReadAll(conn); err != nil {
 			t.Fatal(err)
 		}
-		if took := time.Since(began); took != server.IdleTimeout {
+		if took := time.Since(began); took != httpio.IdleTimeout {
 			t.Errorf("after %s", took)
 		}
 	})

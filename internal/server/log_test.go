@@ -13,6 +13,7 @@ import (
 
 	"abad/api"
 	"abad/batch"
+	"abad/internal/httpio"
 	"abad/internal/server"
 )
 
@@ -166,7 +167,7 @@ func TestHeartbeat(t *testing.T) {
 			if got := s.block(); got != ":" {
 				t.Fatalf("%q", got)
 			}
-			if took := time.Since(began); took != time.Duration(i+1)*server.Heartbeat {
+			if took := time.Since(began); took != time.Duration(i+1)*httpio.Heartbeat {
 				t.Fatalf("heartbeat %d after %s", i, took)
 			}
 		}
@@ -207,7 +208,7 @@ func TestSlowReader(t *testing.T) {
 			p := servePipes(t, nil)
 			p.fill(1000, 1000)
 			conn := p.dial(head("GET", path))
-			time.Sleep(server.WriteTimeout - time.Second)
+			time.Sleep(httpio.WriteTimeout - time.Second)
 			synctest.Wait()
 			if p.srv.InUse()[2] != 1 {
 				t.Fatal("it is not being served")
@@ -364,7 +365,7 @@ func TestStreamsPassProxies(t *testing.T) {
 			}
 		}
 		s.block()
-		blocks := time.NewTicker(server.Heartbeat / 4)
+		blocks := time.NewTicker(httpio.Heartbeat / 4)
 		defer blocks.Stop()
 		stop, stopped := make(chan struct{}), make(chan struct{})
 		go func() {
@@ -379,7 +380,7 @@ func TestStreamsPassProxies(t *testing.T) {
 			}
 		}()
 		began := time.Now()
-		if got := s.block(); got != ":" || time.Since(began) > 2*server.Heartbeat {
+		if got := s.block(); got != ":" || time.Since(began) > 2*httpio.Heartbeat {
 			t.Errorf("%q after %s", got, time.Since(began))
 		}
 		if a, err := api.ReadAnswer(v.in); err != nil || a.Kind != api.Alive {

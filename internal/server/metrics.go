@@ -9,13 +9,14 @@ import (
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 
 	"abad/internal/base/access"
+	"abad/internal/httpio"
 )
 
 // maxScrapes is how many scrapes can run at once: two Prometheus servers and somebody who looks.
 // Each one walks over the files of the store.
 const maxScrapes = 4
 
-// Labels for requests that reach no handler: those for unknown paths, and those that [guard.admit]
+// Labels for requests that reach no handler: those for unknown paths, and those that [auth.Guard.Admit]
 // refuses.
 const (
 	otherRoute   = "other"
@@ -63,12 +64,12 @@ func newRefusedCounter() *prometheus.CounterVec {
 
 // registerMetrics adds the metrics of the API to the registry.
 func (s *Server) registerMetrics(registry *prometheus.Registry) error {
-	inUse := func(name, help string, q *quota) prometheus.Collector {
+	inUse := func(name, help string, q *httpio.Quota) prometheus.Collector {
 		return prometheus.NewGaugeFunc(prometheus.GaugeOpts{Name: "abad_api_" + name, Help: help},
 			func() float64 { return float64(q.Used()) })
 	}
-	for _, q := range []*quota{s.waiting, s.bodies.quota, s.reads.Readers()} {
-		s.refusedTotal.WithLabelValues(q.name, access.ThisMachine) // so that rates include the first refusal
+	for _, q := range []*httpio.Quota{s.waiting, s.bodies.Quota, s.reads.Readers()} {
+		s.refusedTotal.WithLabelValues(q.Name, access.ThisMachine) // so that rates include the first refusal
 	}
 	expiry := prometheus.NewGaugeFunc(prometheus.GaugeOpts{
 		Name: "abad_api_certificate_expiry_timestamp_seconds", Help: "Unix time in seconds at which the API's TLS certificate expires; 0 if there is none.",
@@ -77,7 +78,7 @@ func (s *Server) registerMetrics(registry *prometheus.Registry) error {
 		expiry, s.requests, s.refusedTotal,
 		inUse("waiting_submissions", "Submissions whose clients are waiting for a receipt.", s.waiting),
 		inUse("watching_requests", "API requests that are waiting for a decision, an agreement or an attestation.", s.watchers),
-		inUse("body_bytes", "Bytes of API request bodies held in memory.", s.bodies.quota),
+		inUse("body_bytes", "Bytes of API request bodies held in memory.", s.bodies.Quota),
 		inUse("readers", "API requests that are reading the log, as pages or streams.", s.reads.Readers()),
 	} {
 		if err := registry.Register(c); err != nil {
@@ -100,8 +101,8 @@ func expiry(conf *tls.Config) float64 {
 }
 
 // getMetrics answers a scrape.
-func (s *Server) getMetrics(w *reply, r *http.Request) error {
-	setHeaders(w, "text/plain") // the handler replaces it with the version that the client accepts
+func (s *Server) getMetrics(w *httpio.Reply, r *http.Request) error {
+	httpio.SetHeaders(w, "text/plain") // the handler replaces it with the version that the client accepts
 	s.scraper.ServeHTTP(w, r)
 	return nil
 }

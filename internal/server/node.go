@@ -12,13 +12,16 @@ import (
 	"abad/internal/node/mempool"
 	"abad/internal/node/outcomes"
 	"abad/internal/node/peers"
+	"abad/internal/server/read"
+	"abad/internal/server/submit"
+	"abad/internal/server/votes"
 )
 
 // Node is what the API needs from a node. [Of] converts a *node.Node.
 type Node interface {
-	Source
-	submitNode
-	votesNode
+	read.Source
+	submit.Node
+	votes.Node
 
 	// SignHeight signs the height in a status that was taken after a fresh read.
 	SignHeight(s api.Status, nonce string) []byte
@@ -48,7 +51,7 @@ type nodeAdapter struct {
 	*peers.Reports
 }
 
-func (a nodeAdapter) Enqueue(came time.Time, vs ...batch.Value) (Ticket, error) {
+func (a nodeAdapter) Enqueue(came time.Time, vs ...batch.Value) (submit.Ticket, error) {
 	t, err := a.Pool.Enqueue(came, vs...)
 	if err != nil {
 		return nil, err // a nil *mempool.Ticket would make a non-nil interface
@@ -56,7 +59,7 @@ func (a nodeAdapter) Enqueue(came time.Time, vs ...batch.Value) (Ticket, error) 
 	return t, nil
 }
 
-func (a nodeAdapter) Recall(ctx context.Context, own bool, vs ...batch.Value) (int, Ticket, error) {
+func (a nodeAdapter) Recall(ctx context.Context, own bool, vs ...batch.Value) (int, submit.Ticket, error) {
 	unused, known, err := a.Pool.Recall(ctx, own, vs...)
 	if known == nil {
 		return unused, nil, err

@@ -14,6 +14,7 @@ import (
 	"testing"
 
 	"abad/internal/server"
+	"abad/internal/server/auth"
 	"abad/internal/testing/openapitest"
 )
 
@@ -70,7 +71,7 @@ func TestDescriptionHasAllPaths(t *testing.T) {
 				continue
 			}
 			delete(described, name)
-			if got, want := operation["x-role"], server.Needed(path, method).String(); got != want {
+			if got, want := operation["x-role"], auth.Needed(path, method).String(); got != want {
 				t.Errorf("%s needs the role %s, and internal/server/%s says %v", name, want, specFile, got)
 			}
 			for _, member := range []string{"operationId", "summary", "tags", "responses"} {

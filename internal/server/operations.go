@@ -15,24 +15,25 @@ import (
 
 	"abad/api"
 	"abad/internal/base/text"
+	"abad/internal/httpio"
 )
 
 // operations serves what operators do to the process: backups, the log level and profiles.
 type operations struct {
 	conf          Config
-	admitFollower func(*reply) (*reservation, error) // see [logService.admitFollower]
-	profiling     *quota
+	admitFollower func(*httpio.Reply) (*httpio.Reservation, error) // see [read.Service.AdmitFollower]
+	profiling     *httpio.Quota
 }
 
 // getBackup streams a copy of the store. The copy ends with a digest, so a truncated one is
 // detected.
-func (s *operations) getBackup(w *reply, r *http.Request) error {
+func (s *operations) getBackup(w *httpio.Reply, r *http.Request) error {
 	reserved, err := s.admitFollower(w)
 	if err != nil {
 		return err
 	}
-	defer reserved.release()
-	setStreamHeaders(w, "application/octet-stream")
+	defer reserved.Release()
+	httpio.SetStreamHeaders(w, "application/octet-stream")
 	w.Header().Set("Content-Disposition", `attachment; filename="abad.backup"`)
 	return s.conf.Node.Backup(w)
 }
@@ -44,10 +45,10 @@ func (s *operations) getLevel(*http.Request) (any, error) {
 }
 
 // putLevel changes the log level until the node restarts.
-func (s *operations) putLevel(w *reply, r *http.Request) error {
+func (s *operations) putLevel(w *httpio.Reply, r *http.Request) error {
 	var in api.LogLevel
 	valid := func() bool { return slices.Contains(levels, in.Level) }
-	if err := readSmall(w, r, &in, valid, "level", `send {"level": "debug"}, or info, warn or error`); err != nil {
+	if err := httpio.ReadSmall(w, r, &in, valid, "level", `send {"level": "debug"}, or info, warn or error`); err != nil {
 		return err
 	}
 	was := s.conf.Level.Level()
@@ -56,9 +57,9 @@ func (s *operations) putLevel(w *reply, r *http.Request) error {
 		return err
 	}
 	s.conf.Level.Set(min(level, slog.LevelInfo)) // so that the next line appears
-	s.conf.Log.Info("log level changed", "from", was.String(), "to", level.String(), "request", w.id, "token", w.who)
+	s.conf.Log.Info("log level changed", "from", was.String(), "to", level.String(), "request", w.ID, "token", w.Who)
 	s.conf.Level.Set(level)
-	return document(s.getLevel)(w, r)
+	return httpio.Document(s.getLevel)(w, r)
 }
 
 // maxProfile is the maximum duration of a profile. Only one runs at a time, because it slows the
@@ -76,18 +77,18 @@ func commandLine(w http.ResponseWriter, _ *http.Request) {
 	for i, arg := range args {
 		args[i] = text.Redact(arg)
 	}
-	setHeaders(w, "text/plain; charset=utf-8")
+	httpio.SetHeaders(w, "text/plain; charset=utf-8")
 	_, _ = io.WriteString(w, strings.Join(args, "\x00")) // an error means that the client has gone
 }
 
-func (s *operations) getProfile(w *reply, r *http.Request) error {
-	if !s.conf.Profiles && !w.policy.Enforced {
-		return problemf(http.StatusNotFound, "profiling is disabled").
-			withHint("create a token with role operate (abad token new), or start the node with --pprof")
+func (s *operations) getProfile(w *httpio.Reply, r *http.Request) error {
+	if !s.conf.Profiles && !w.Policy.Enforced {
+		return httpio.Problemf(http.StatusNotFound, "profiling is disabled").
+			WithHint("create a token with role operate (abad token new), or start the node with --pprof")
 	}
 	q, err := url.ParseQuery(r.URL.RawQuery)
 	if err != nil {
-		return problemf(http.StatusBadRequest, "the query %q is malformed", short(r.URL.RawQuery))
+		return httpio.Problemf(http.StatusBadRequest, "the query %q is malformed", httpio.Short(r.URL.RawQuery))
 	}
 	name := r.PathValue("name")
 	serve, ok := profilers[name]
@@ -95,16 +96,16 @@ func (s *operations) getProfile(w *reply, r *http.Request) error {
 		serve = pprof.Index
 	}
 	if !ok && name != "" && profile.Lookup(name) == nil {
-		return problemf(http.StatusNotFound, "there is no profile %q", short(name)).withHint("/debug/pprof/ lists them")
+		return httpio.Problemf(http.StatusNotFound, "there is no profile %q", httpio.Short(name)).WithHint("/debug/pprof/ lists them")
 	}
 	if err := checkSeconds(q, name); err != nil {
 		return err
 	}
-	reserved := s.profiling.reserve(w)
-	if !reserved.acquire(1) {
-		return s.profiling.full("a profile is being taken")
+	reserved := s.profiling.Reserve(w)
+	if !reserved.Acquire(1) {
+		return s.profiling.Full("a profile is being taken")
 	}
-	defer reserved.release()
+	defer reserved.Release()
 	w.Header().Set("Cache-Control", "no-store")
 	serve(w, r)
 	return nil
@@ -117,11 +118,11 @@ func checkSeconds(q url.Values, name string) error {
 		return nil
 	}
 	if name != "profile" && name != "trace" {
-		return problemf(http.StatusBadRequest, "seconds=%s: applies only to profile and trace", short(q.Get("seconds")))
+		return httpio.Problemf(http.StatusBadRequest, "seconds=%s: applies only to profile and trace", httpio.Short(q.Get("seconds")))
 	}
 	seconds, err := strconv.Atoi(q.Get("seconds"))
 	if err != nil || seconds < 1 || seconds > int(maxProfile.Seconds()) {
-		return problemf(http.StatusBadRequest, "seconds=%s: is not a number from 1 to %d", short(q.Get("seconds")), int(maxProfile.Seconds()))
+		return httpio.Problemf(http.StatusBadRequest, "seconds=%s: is not a number from 1 to %d", httpio.Short(q.Get("seconds")), int(maxProfile.Seconds()))
 	}
 	return nil
 }

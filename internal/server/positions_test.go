@@ -13,12 +13,12 @@ import (
 	"testing"
 	"time"
 
-	"abad/internal/node/mempool"
-
 	"abad/api"
 	"abad/batch"
 	"abad/coin"
+	"abad/internal/node/mempool"
 	"abad/internal/server"
+	"abad/internal/server/submit"
 	"abad/internal/testing/apitest"
 	"abad/ledger"
 	"abad/proof"
@@ -107,12 +107,12 @@ type lateEnqueuer struct {
 	recalled *sync.WaitGroup
 }
 
-func (g lateEnqueuer) Recall(ctx context.Context, own bool, vs ...batch.Value) (int, server.Ticket, error) {
+func (g lateEnqueuer) Recall(ctx context.Context, own bool, vs ...batch.Value) (int, submit.Ticket, error) {
 	defer g.recalled.Done()
 	return g.Log.Recall(ctx, own, vs...)
 }
 
-func (g lateEnqueuer) Enqueue(came time.Time, vs ...batch.Value) (server.Ticket, error) {
+func (g lateEnqueuer) Enqueue(came time.Time, vs ...batch.Value) (submit.Ticket, error) {
 	g.recalled.Wait()
 	return g.Log.Enqueue(came, vs...)
 }
@@ -175,7 +175,7 @@ type knowing struct {
 	shown *int
 }
 
-func (k knowing) Recall(_ context.Context, _ bool, vs ...batch.Value) (int, server.Ticket, error) {
+func (k knowing) Recall(_ context.Context, _ bool, vs ...batch.Value) (int, submit.Ticket, error) {
 	*k.shown += len(vs)
 	return 0, nil, mempool.ErrIDTaken
 }

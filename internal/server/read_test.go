@@ -14,6 +14,7 @@ import (
 	"abad/batch"
 	"abad/bft"
 	"abad/internal/server"
+	"abad/internal/server/read"
 	"abad/internal/testing/tier"
 	"abad/ledger"
 )
@@ -128,9 +129,9 @@ func TestBadReads(t *testing.T) {
 func TestPageBounds(t *testing.T) {
 	tier.Slow(t)
 	s := serve(t, nil)
-	s.fill(0, server.MaxPageValues+1)
+	s.fill(0, read.MaxPageValues+1)
 	p := s.page("?limit=100000")
-	if len(p.Values) != server.MaxPageValues || p.Next.String() != "1.10000" || p.End() {
+	if len(p.Values) != read.MaxPageValues || p.Next.String() != "1.10000" || p.End() {
 		t.Errorf("%d values, next %s", len(p.Values), p.Next)
 	}
 	if p := s.page(""); len(p.Values) != 1000 {
@@ -142,7 +143,7 @@ func TestPageBounds(t *testing.T) {
 	pos, count := api.Position{Block: 1}, 0
 	for {
 		w := s.call("GET", "/v1/log?limit=10000&from="+pos.String(), "")
-		if w.Body.Len() > server.PageBytes+100 {
+		if w.Body.Len() > read.PageBytes+100 {
 			t.Fatalf("a page of %d bytes", w.Body.Len())
 		}
 		p := decode[api.Page](t, w.Body.Bytes())
@@ -169,13 +170,13 @@ func TestPageBounds(t *testing.T) {
 // Many empty blocks end a page that has no values. It is not the end of the log.
 func TestEmptyBlocks(t *testing.T) {
 	s := serve(t, nil)
-	s.fill(0, make([]int, server.Scanned+1)...)
+	s.fill(0, make([]int, read.Scanned+1)...)
 	s.fill(0, 1)
 	p := s.page("")
-	if len(p.Values) != 0 || p.Next.Block != server.Scanned+1 || p.End() {
+	if len(p.Values) != 0 || p.Next.Block != read.Scanned+1 || p.End() {
 		t.Errorf("%+v", p)
 	}
-	if p = s.page("?from=" + p.Next.String()); quota(p) != fmt.Sprintf("%d.0", server.Scanned+2) || !p.End() {
+	if p = s.page("?from=" + p.Next.String()); quota(p) != fmt.Sprintf("%d.0", read.Scanned+2) || !p.End() {
 		t.Errorf("%+v", p)
 	}
 }

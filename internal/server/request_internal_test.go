@@ -6,7 +6,9 @@ import (
 	"testing"
 	"time"
 
+	"abad/internal/httpio"
 	"abad/internal/log/logstore"
+	"abad/internal/server/read"
 )
 
 // timed counts the deadlines that it gets.
@@ -19,13 +21,13 @@ func (w *timed) SetReadDeadline(time.Time) error { w.deadlines++; return nil }
 
 // A goroutine that outlives its handler does not reach the connection.
 func TestLateDeadline(t *testing.T) {
-	s, err := New(Config{Follower: struct{ Source }{}})
+	s, err := New(Config{Follower: struct{ read.Source }{}})
 	if err != nil {
 		t.Fatal(err)
 	}
-	var kept *reply
+	var kept *httpio.Reply
 	s.router = http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
-		kept = w.(*reply)
+		kept = w.(*httpio.Reply)
 		kept.SetReadDeadline(time.Now())
 	})
 	w := &timed{ResponseWriter: httptest.NewRecorder()}
@@ -37,7 +39,7 @@ func TestLateDeadline(t *testing.T) {
 
 // The store lets a member's tokens take turns only if it can tell the member in the name of a client.
 func TestTheStoreKnowsTheMarkOfTokens(t *testing.T) {
-	if tokenMark != logstore.GroupMark {
-		t.Errorf("tokens have the mark %q, and the store looks for %q", tokenMark, logstore.GroupMark)
+	if httpio.TokenMark != logstore.GroupMark {
+		t.Errorf("tokens have the mark %q, and the store looks for %q", httpio.TokenMark, logstore.GroupMark)
 	}
 }

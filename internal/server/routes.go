@@ -9,7 +9,9 @@ import (
 
 	"abad/api"
 	"abad/internal/base/access"
+	"abad/internal/httpio"
 	"abad/internal/log/logstore"
+	"abad/internal/server/auth"
 	"abad/internal/transparency"
 )
 
@@ -21,44 +23,44 @@ const (
 )
 
 // methods holds the handlers of a path by method.
-type methods map[string]handle
+type methods map[string]httpio.Handle
 
 // table returns the paths of this server.
 func (s *Server) table() map[string]methods {
 	table := map[string]methods{
-		"/v1/values/{id}":                 {http.MethodGet: document(s.reads.getValue)},
-		"/v1/values/{id}/proof":           {http.MethodGet: bare(s.reads.getProof)},
-		"/v1/blocks":                      {http.MethodGet: s.reads.getBlocks},
-		"/v1/blocks/{height}":             {http.MethodGet: s.reads.getBlock},
-		"/v1/blocks/{height}/certificate": {http.MethodGet: document(s.reads.getCertificate)},
-		"/v1/openings":                    {http.MethodGet: s.reads.getOpenings},
-		"/v1/beacons":                     {http.MethodGet: s.beacons.getBeacons},
-		"/v1/log":                         {http.MethodGet: s.reads.getLog},
-		"/v1/log/stream":                  {http.MethodGet: s.reads.getStream},
-		"/v1/log/{position}":              {http.MethodGet: bare(s.reads.getEntry)},
-		"/v1/log/{position}/proof":        {http.MethodGet: bare(s.reads.getProofAt)},
-		"/v1/log/{position}/check":        {http.MethodGet: bare(s.reads.getCheck)},
-		"/v1/topics":                      {http.MethodGet: s.reads.listTopics, http.MethodPost: s.ofMembers(s.submissions.postEntries)},
-		topicPath:                         {http.MethodGet: s.reads.getTopic, http.MethodPost: s.ofMembers(s.submissions.postEntry)},
-		topicStreamPath:                   {http.MethodGet: s.reads.getTopicStream},
-		topicReceiptsPath:                 {http.MethodGet: s.reads.getTopicReceipts},
-		"/v1/topic-records":               {http.MethodGet: s.reads.getTopicRecords},
-		"/v1/topic-values":                {http.MethodGet: s.reads.getTopicValues},
+		"/v1/values/{id}":                 {http.MethodGet: httpio.Document(s.reads.GetValue)},
+		"/v1/values/{id}/proof":           {http.MethodGet: httpio.Bare(s.reads.GetProof)},
+		"/v1/blocks":                      {http.MethodGet: s.reads.GetBlocks},
+		"/v1/blocks/{height}":             {http.MethodGet: s.reads.GetBlock},
+		"/v1/blocks/{height}/certificate": {http.MethodGet: httpio.Document(s.reads.GetCertificate)},
+		"/v1/openings":                    {http.MethodGet: s.reads.GetOpenings},
+		"/v1/beacons":                     {http.MethodGet: s.beacons.GetBeacons},
+		"/v1/log":                         {http.MethodGet: s.reads.GetLog},
+		"/v1/log/stream":                  {http.MethodGet: s.reads.GetStream},
+		"/v1/log/{position}":              {http.MethodGet: httpio.Bare(s.reads.GetEntry)},
+		"/v1/log/{position}/proof":        {http.MethodGet: httpio.Bare(s.reads.GetProofAt)},
+		"/v1/log/{position}/check":        {http.MethodGet: httpio.Bare(s.reads.GetCheck)},
+		"/v1/topics":                      {http.MethodGet: s.reads.ListTopics, http.MethodPost: s.ofMembers(s.submissions.PostEntries)},
+		topicPath:                         {http.MethodGet: s.reads.GetTopic, http.MethodPost: s.ofMembers(s.submissions.PostEntry)},
+		topicStreamPath:                   {http.MethodGet: s.reads.GetTopicStream},
+		topicReceiptsPath:                 {http.MethodGet: s.reads.GetTopicReceipts},
+		"/v1/topic-records":               {http.MethodGet: s.reads.GetTopicRecords},
+		"/v1/topic-values":                {http.MethodGet: s.reads.GetTopicValues},
 		"/v1/status":                      {http.MethodGet: s.reports.getStatus},
-		"/v1/session":                     {http.MethodPost: bare(s.guard.postSession), http.MethodDelete: bare(s.guard.deleteSession)},
-		"/v1/openapi.json":                {http.MethodGet: bare(s.getDescription)},
+		"/v1/session":                     {http.MethodPost: httpio.Bare(s.guard.PostSession), http.MethodDelete: httpio.Bare(s.guard.DeleteSession)},
+		"/v1/openapi.json":                {http.MethodGet: httpio.Bare(s.getDescription)},
 		"/healthz":                        {http.MethodGet: s.reports.getHealth},
 		"/readyz":                         {http.MethodGet: s.reports.getReady},
 		"/debug/pprof/":                   {http.MethodGet: s.operations.getProfile},
 		"/debug/pprof/{name}":             {http.MethodGet: s.operations.getProfile},
 		// Beacons for drand's clients.
-		"/v1/beacon/latest":       {http.MethodGet: document(s.beacons.getBeacon)},
-		"/chains":                 {http.MethodGet: document(s.beacons.getChains)},
-		"/health":                 {http.MethodGet: document(s.beacons.getBeaconHealth)},
-		"/{chain}/info":           {http.MethodGet: document(s.beacons.getChain)},
-		"/{chain}/public/{round}": {http.MethodGet: bare(s.beacons.getRound)},
+		"/v1/beacon/latest":       {http.MethodGet: httpio.Document(s.beacons.GetBeacon)},
+		"/chains":                 {http.MethodGet: httpio.Document(s.beacons.GetChains)},
+		"/health":                 {http.MethodGet: httpio.Document(s.beacons.GetBeaconHealth)},
+		"/{chain}/info":           {http.MethodGet: httpio.Document(s.beacons.GetChain)},
+		"/{chain}/public/{round}": {http.MethodGet: httpio.Bare(s.beacons.GetRound)},
 	}
-	add := func(paths map[string]methods, served bool, refuse handle) {
+	add := func(paths map[string]methods, served bool, refuse httpio.Handle) {
 		for path, m := range paths {
 			if !served {
 				for method := range m {
@@ -74,16 +76,16 @@ func (s *Server) table() map[string]methods {
 		table["/metrics"] = methods{http.MethodGet: s.getMetrics}
 	}
 	if s.conf.Members != nil {
-		table["/v1/members"] = methods{http.MethodGet: document(s.reports.getMembers)}
+		table["/v1/members"] = methods{http.MethodGet: httpio.Document(s.reports.getMembers)}
 	}
 	if s.conf.Eras != nil {
-		table["/v1/eras"] = methods{http.MethodGet: document(s.reports.getEras)}
+		table["/v1/eras"] = methods{http.MethodGet: httpio.Document(s.reports.getEras)}
 	}
 	if s.conf.Issuers != nil {
-		table[tokenListsPath] = methods{http.MethodGet: document(s.guard.getTokenLists), http.MethodPost: bare(s.guard.postTokenLists)}
+		table[auth.TokenListsPath] = methods{http.MethodGet: httpio.Document(s.guard.GetTokenLists), http.MethodPost: httpio.Bare(s.guard.PostTokenLists)}
 	}
 	if s.conf.Level != nil {
-		table["/v1/log/level"] = methods{http.MethodGet: document(s.operations.getLevel), http.MethodPut: bare(s.operations.putLevel)}
+		table["/v1/log/level"] = methods{http.MethodGet: httpio.Document(s.operations.getLevel), http.MethodPut: httpio.Bare(s.operations.putLevel)}
 	}
 	return table
 }
@@ -91,41 +93,41 @@ func (s *Server) table() map[string]methods {
 // memberPaths returns the paths for what only members of the cluster do.
 func (s *Server) memberPaths() map[string]methods {
 	return map[string]methods{
-		"/v1/values":        {http.MethodPost: s.submissions.postValue},
-		"/v1/values/stream": {http.MethodPost: s.submissions.postStream},
-		"/v1/bulk":          {http.MethodPost: s.submissions.postBulk},
-		"/v1/decisions":     {http.MethodGet: s.votes.listDecisions},
+		"/v1/values":        {http.MethodPost: s.submissions.PostValue},
+		"/v1/values/stream": {http.MethodPost: s.submissions.PostStream},
+		"/v1/bulk":          {http.MethodPost: s.submissions.PostBulk},
+		"/v1/decisions":     {http.MethodGet: s.votes.ListDecisions},
 		"/v1/decisions/{name...}": { // names may contain slashes
-			http.MethodPost: s.votes.postVote, http.MethodGet: s.votes.getDecision, http.MethodDelete: s.votes.pruneDecision,
+			http.MethodPost: s.votes.PostVote, http.MethodGet: s.votes.GetDecision, http.MethodDelete: s.votes.PruneDecision,
 		},
-		"/v1/agreements/{name...}":   {http.MethodPost: s.votes.postProposal, http.MethodGet: s.votes.getAgreement},
-		"/v1/attestations/{name...}": {http.MethodPost: s.votes.postStatement, http.MethodGet: s.votes.getAttestation},
-		"/v1/stats":                  {http.MethodGet: document(s.reports.getStats)},
-		"/v1/epochs":                 {http.MethodGet: document(s.reports.getEpochs)},
-		"/v1/epochs/{epoch}":         {http.MethodGet: document(s.reports.getEpoch)},
-		"/v1/activity":               {http.MethodGet: document(s.reports.getActivity)},
-		"/v1/links":                  {http.MethodGet: document(s.reports.getLinks)},
-		"/v1/backup":                 {http.MethodGet: bare(s.operations.getBackup)},
+		"/v1/agreements/{name...}":   {http.MethodPost: s.votes.PostProposal, http.MethodGet: s.votes.GetAgreement},
+		"/v1/attestations/{name...}": {http.MethodPost: s.votes.PostStatement, http.MethodGet: s.votes.GetAttestation},
+		"/v1/stats":                  {http.MethodGet: httpio.Document(s.reports.getStats)},
+		"/v1/epochs":                 {http.MethodGet: httpio.Document(s.reports.getEpochs)},
+		"/v1/epochs/{epoch}":         {http.MethodGet: httpio.Document(s.reports.getEpoch)},
+		"/v1/activity":               {http.MethodGet: httpio.Document(s.reports.getActivity)},
+		"/v1/links":                  {http.MethodGet: httpio.Document(s.reports.getLinks)},
+		"/v1/backup":                 {http.MethodGet: httpio.Bare(s.operations.getBackup)},
 	}
 }
 
 func (s *Server) tlogPaths() map[string]methods {
 	return map[string]methods{
-		"/tlog/checkpoint":           {http.MethodGet: s.tlog.file(transparency.CheckpointFile)},
-		"/tlog/policy":               {http.MethodGet: s.tlog.file(transparency.PolicyFile)},
-		"/tlog/tile/{path...}":       {http.MethodGet: s.tlog.getTile},
-		"/tlog/add-checkpoint":       {http.MethodPost: s.tlog.addCheckpoint},
-		"/v1/values/{id}/tlog-proof": {http.MethodGet: bare(s.tlog.getTlogProof)},
+		"/tlog/checkpoint":           {http.MethodGet: s.tlog.File(transparency.CheckpointFile)},
+		"/tlog/policy":               {http.MethodGet: s.tlog.File(transparency.PolicyFile)},
+		"/tlog/tile/{path...}":       {http.MethodGet: s.tlog.GetTile},
+		"/tlog/add-checkpoint":       {http.MethodPost: s.tlog.AddCheckpoint},
+		"/v1/values/{id}/tlog-proof": {http.MethodGet: httpio.Bare(s.tlog.GetTlogProof)},
 	}
 }
 
 // onlyWithTiles takes the place of these on all other servers. The status is not 404, which says that there is no such value.
-func onlyWithTiles(*reply, *http.Request) error {
-	return problemf(http.StatusForbidden, "there is no transparency log here").withCode(api.CodeNoTlog).withHint("ask a follower that was started with --tiles")
+func onlyWithTiles(*httpio.Reply, *http.Request) error {
+	return httpio.Problemf(http.StatusForbidden, "there is no transparency log here").WithCode(api.CodeNoTlog).WithHint("ask a follower that was started with --tiles")
 }
 
 // ofMembers is for a method of a path that followers have too.
-func (s *Server) ofMembers(h handle) handle {
+func (s *Server) ofMembers(h httpio.Handle) httpio.Handle {
 	if s.conf.Node == nil {
 		return onlyMembers
 	}
@@ -133,9 +135,9 @@ func (s *Server) ofMembers(h handle) handle {
 }
 
 // onlyMembers takes the place of these on a follower.
-func onlyMembers(*reply, *http.Request) error {
-	return problemf(http.StatusForbidden, "this is a read-only follower, not a node of the cluster").withCode(api.CodeReadOnly).
-		withHint("send this to a node")
+func onlyMembers(*httpio.Reply, *http.Request) error {
+	return httpio.Problemf(http.StatusForbidden, "this is a read-only follower, not a node of the cluster").WithCode(api.CodeReadOnly).
+		WithHint("send this to a node")
 }
 
 // routes finds the handler by path and method. The mux could do both, but its own answers 404 and
@@ -147,34 +149,34 @@ func (s *Server) routes() http.Handler {
 		count := s.requests.of(path)
 		serve := withGzip(path, s.dispatch(path, m))
 		mux.HandleFunc(path, func(w http.ResponseWriter, r *http.Request) {
-			out := w.(*reply)
-			defer func() { count(out.status) }()
+			out := w.(*httpio.Reply)
+			defer func() { count(out.Status) }()
 			serve(out, r)
 		})
 	}
 	s.servePage(mux)
 	mux.HandleFunc("/", func(w http.ResponseWriter, r *http.Request) {
 		defer s.requests.count(otherRoute, http.StatusNotFound)
-		s.fail(w.(*reply), r, nothingAt(r.URL.Path))
+		s.fail(w.(*httpio.Reply), r, httpio.NothingAt(r.URL.Path))
 	})
 	return mux
 }
 
 // dispatch returns the handler of a path. What does not depend on the request is looked up here, once.
-func (s *Server) dispatch(path string, m methods) func(w *reply, r *http.Request) {
+func (s *Server) dispatch(path string, m methods) func(w *httpio.Reply, r *http.Request) {
 	type target struct {
 		role   access.Role
-		handle handle
+		handle httpio.Handle
 	}
-	guarded := func(method string, h handle) target {
-		role := needed(path, method)
+	guarded := func(method string, h httpio.Handle) target {
+		role := auth.Needed(path, method)
 		if !ownLimit[path] {
-			h = counted(s.others, h)
+			h = httpio.Counted(s.others, h)
 		}
 		if path != "/v1/values" { // most of those are over before a watch would look
-			h = watched(h)
+			h = httpio.Watched(h)
 		}
-		return target{role, s.guard.withLease(role, h)}
+		return target{role, s.guard.WithLease(role, h)}
 	}
 	var targets []target // one for each allowed method
 	allowed := slices.Sorted(maps.Keys(m))
@@ -186,20 +188,20 @@ func (s *Server) dispatch(path string, m methods) func(w *reply, r *http.Request
 		allowed = append(allowed, http.MethodHead)
 	}
 	readsLog := !aboutTheNode(path)
-	return func(w *reply, r *http.Request) {
+	return func(w *httpio.Reply, r *http.Request) {
 		i := slices.Index(allowed, r.Method)
 		if i < 0 {
 			w.Header().Set("Allow", strings.Join(allowed, ", "))
-			s.fail(w, r, problemf(http.StatusMethodNotAllowed, "method %q is not allowed on %s", short(r.Method), r.URL.Path).
-				withHint("use %s", strings.Join(allowed, " or ")))
+			s.fail(w, r, httpio.Problemf(http.StatusMethodNotAllowed, "method %q is not allowed on %s", httpio.Short(r.Method), r.URL.Path).
+				WithHint("use %s", strings.Join(allowed, " or ")))
 			return
 		}
-		err := s.guard.authorise(w, r, targets[i].role)
+		err := s.guard.Authorise(w, r, targets[i].role)
 		if err == nil && targets[i].role != access.Nobody { // who needs no token does not learn the cluster
-			err = s.guard.checkCluster(r)
+			err = s.guard.CheckCluster(r)
 		}
 		if err == nil && r.Method != http.MethodPost && readsLog {
-			r, err = r.WithContext(logstore.ForClient(r.Context(), w.client)), s.explainer.unreadable()
+			r, err = r.WithContext(logstore.ForClient(r.Context(), w.Client)), s.explainer.unreadable()
 		}
 		if err == nil {
 			r, err = s.freshen(w, r)
@@ -217,7 +219,7 @@ func (s *Server) dispatch(path string, m methods) func(w *reply, r *http.Request
 func aboutTheNode(path string) bool {
 	return strings.HasPrefix(path, "/debug/") || slices.Contains([]string{
 		"/", "/healthz", "/readyz", "/metrics", "/v1/status", "/v1/stats", "/v1/links", "/v1/members", "/v1/activity", "/v1/session", "/v1/openapi.json",
-		"/v1/log/level", "/v1/backup", "/v1/eras", "/v1/epochs", tokenListsPath,
+		"/v1/log/level", "/v1/backup", "/v1/eras", "/v1/epochs", auth.TokenListsPath,
 	}, path)
 }
 
@@ -237,7 +239,7 @@ const pageRoute = "page"
 func (s *Server) servePage(mux *http.ServeMux) {
 	for path, file := range s.conf.Page {
 		count := s.requests.of(pageRoute)
-		serve := s.dispatch("/", methods{http.MethodGet: func(w *reply, r *http.Request) error {
+		serve := s.dispatch("/", methods{http.MethodGet: func(w *httpio.Reply, r *http.Request) error {
 			file.ServeHTTP(w, r)
 			return nil
 		}})
@@ -245,8 +247,8 @@ func (s *Server) servePage(mux *http.ServeMux) {
 			path = "/{$}" // only this path, nothing below it
 		}
 		mux.HandleFunc(path, func(w http.ResponseWriter, r *http.Request) {
-			out := w.(*reply)
-			defer func() { count(out.status) }()
+			out := w.(*httpio.Reply)
+			defer func() { count(out.Status) }()
 			serve(out, r)
 		})
 	}
@@ -258,8 +260,8 @@ func (s *Server) servePage(mux *http.ServeMux) {
 //go:embed openapi.json
 var description []byte
 
-func (s *Server) getDescription(w *reply, r *http.Request) error {
-	answerText(w, http.StatusOK, "application/json", description)
+func (s *Server) getDescription(w *httpio.Reply, r *http.Request) error {
+	httpio.AnswerText(w, http.StatusOK, "application/json", description)
 	return nil
 }
 
@@ -273,13 +275,13 @@ func streamed(path string) bool {
 }
 
 // withGzip wraps a handler whose answers may be compressed.
-func withGzip(path string, next func(w *reply, r *http.Request)) func(w *reply, r *http.Request) {
+func withGzip(path string, next func(w *httpio.Reply, r *http.Request)) func(w *httpio.Reply, r *http.Request) {
 	if streamed(path) {
 		return next
 	}
 	if path == "/v1/values" { // a receipt is far too short for that
 		vary := []string{"Accept-Encoding"}
-		return func(w *reply, r *http.Request) {
+		return func(w *httpio.Reply, r *http.Request) {
 			if h := w.Header(); h["Vary"] == nil {
 				h["Vary"] = vary
 			} else {
@@ -288,5 +290,5 @@ func withGzip(path string, next func(w *reply, r *http.Request)) func(w *reply, 
 			next(w, r)
 		}
 	}
-	return compress(next)
+	return httpio.Compress(next)
 }

@@ -14,13 +14,14 @@ import (
 	"abad/internal/base/access"
 	"abad/internal/node/mempool"
 	"abad/internal/server"
+	"abad/internal/server/submit"
 	"abad/internal/testing/apitest"
 )
 
 // saturated is a node whose links are full.
 type saturated struct{ *apitest.Log }
 
-func (saturated) Enqueue(time.Time, ...batch.Value) (server.Ticket, error) {
+func (saturated) Enqueue(time.Time, ...batch.Value) (submit.Ticket, error) {
 	return nil, mempool.ErrLinksFull
 }
 
@@ -58,7 +59,7 @@ type clearing struct {
 	at time.Time
 }
 
-func (c clearing) Enqueue(came time.Time, vs ...batch.Value) (server.Ticket, error) {
+func (c clearing) Enqueue(came time.Time, vs ...batch.Value) (submit.Ticket, error) {
 	if time.Now().Before(c.at) {
 		return nil, mempool.ErrLinksFull
 	}
@@ -97,7 +98,7 @@ type metered struct {
 	next time.Time
 }
 
-func (m *metered) Enqueue(came time.Time, vs ...batch.Value) (server.Ticket, error) {
+func (m *metered) Enqueue(came time.Time, vs ...batch.Value) (submit.Ticket, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if time.Now().Before(m.next) {

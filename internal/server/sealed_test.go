@@ -21,6 +21,7 @@ import (
 	"abad/internal/log/logstore"
 	"abad/internal/node"
 	"abad/internal/server"
+	"abad/internal/server/submit"
 	"abad/internal/testing/apitest"
 	"abad/internal/testing/tier"
 	"abad/seal"
@@ -237,7 +238,7 @@ func TestSealingTooMuchWaits(t *testing.T) {
 		}
 		const sealed = "abad/sealed/v1"
 		if d := took(func() {
-			for range server.SealedRate {
+			for range submit.SealedRate {
 				post(sealed)
 			}
 			post("plain")
@@ -245,12 +246,12 @@ func TestSealingTooMuchWaits(t *testing.T) {
 		}); d != 0 || err != nil {
 			t.Errorf("within the limit: %s, %v", d, err)
 		}
-		if d := took(func() { post(sealed) }); d != time.Second/server.SealedRate {
+		if d := took(func() { post(sealed) }); d != time.Second/submit.SealedRate {
 			t.Errorf("one past it: %s", d)
 		}
 		var refused atomic.Int64
 		var waiting sync.WaitGroup
-		for range 5*server.SealedRate + 1 {
+		for range 5*submit.SealedRate + 1 {
 			waiting.Go(func() {
 				if post(sealed) == http.StatusTooManyRequests {
 					refused.Add(1)
@@ -261,7 +262,7 @@ func TestSealingTooMuchWaits(t *testing.T) {
 			t.Errorf("%d are told to come again", refused.Load())
 		}
 		var body []byte
-		for range 3 * server.SealedRate {
+		for range 3 * submit.SealedRate {
 			body = api.AppendValue(body, client.NewID(), []byte(sealed))
 		}
 		if d := took(func() { _, err = s.ServeValues(t.Context(), bytes.NewReader(body)) }); d != 2*time.Second || err != nil {

@@ -20,7 +20,9 @@ import (
 	"abad/api"
 	"abad/batch"
 	"abad/coin"
+	"abad/internal/httpio"
 	"abad/internal/server"
+	"abad/internal/server/read"
 	"abad/internal/testing/tier"
 	"abad/proof"
 	"abad/topic"
@@ -115,8 +117,8 @@ func TestProgressIsEnough(t *testing.T) {
 	onLongAnswers(t, func(t *testing.T, _ *lines, _ string, get func() *http.Response) {
 		body := get().Body
 		for i := range 16 {
-			time.Sleep(server.WriteTimeout / 3)
-			if _, err := io.CopyN(io.Discard, body, server.PieceBytes); err != nil {
+			time.Sleep(httpio.WriteTimeout / 3)
+			if _, err := io.CopyN(io.Discard, body, httpio.PieceBytes); err != nil {
 				t.Fatalf("piece %d: %v", i, err)
 			}
 		}
@@ -126,7 +128,7 @@ func TestProgressIsEnough(t *testing.T) {
 func TestTheLogNamesAStalledReader(t *testing.T) {
 	onLongAnswers(t, func(t *testing.T, log *lines, path string, get func() *http.Response) {
 		body := get().Body
-		time.Sleep(server.WriteTimeout + time.Second)
+		time.Sleep(httpio.WriteTimeout + time.Second)
 		if _, err := io.ReadAll(body); err == nil {
 			t.Error("the answer looks complete")
 		}
@@ -152,9 +154,9 @@ func TestStalledReadersMakeRoom(t *testing.T) {
 		response(t, from(1))
 		moving := response(t, from(1)).Body
 		response(t, from(2))
-		time.Sleep(server.StallTime - time.Second)
+		time.Sleep(httpio.StallTime - time.Second)
 		refused(1, 3)
-		io.CopyN(io.Discard, moving, 2*server.PieceBytes)
+		io.CopyN(io.Discard, moving, 2*httpio.PieceBytes)
 		time.Sleep(time.Second)
 		refused(1, 2)
 		log.want(t, "stopped reading", "client=192.0.2.1 ", "stalled=30s")
@@ -242,7 +244,7 @@ func (e evicting) Write(p []byte) (int, error) {
 func TestLargeValuesOnEveryRoute(t *testing.T) {
 	n := single(t)
 	s := serve(t, func(c *server.Config) { c.Node = server.Of(n) })
-	for _, size := range []int{server.InlineBytes - 1000, server.InlineBytes, server.InlineBytes + 1, server.InlineBytes + 2, 3*server.InlineBytes + 2} {
+	for _, size := range []int{read.InlineBytes - 1000, read.InlineBytes, read.InlineBytes + 1, read.InlineBytes + 2, 3*read.InlineBytes + 2} {
 		value := bytes.Repeat(fmt.Append(nil, size), size)[:size]
 		entry := signEntry(t, n, topic.Entry{Topic: "large", Value: value})
 		w := s.call("POST", "/v1/topics/large", string(entry.Encode()))

@@ -11,7 +11,13 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"abad/internal/base/pace"
+	"abad/internal/httpio"
 	"abad/internal/node"
+	"abad/internal/server/auth"
+	"abad/internal/server/form"
+	"abad/internal/server/read"
+	"abad/internal/server/submit"
+	"abad/internal/server/votes"
 )
 
 // waitingName names the quota of waiting submissions in metrics and logs.
@@ -20,29 +26,29 @@ const waitingName = "waiting"
 // Server serves one node. Create it with [New] and run it once.
 type Server struct {
 	conf   Config
-	source Source // the node or the follower
+	source read.Source // the node or the follower
 	router http.Handler
 	log    *slog.Logger
 
-	guard       *guard
-	reads       *logService
-	beacons     *beaconService
-	tlog        *tlogService
-	submissions *submitService
-	votes       *votesService
+	guard       *auth.Guard
+	reads       *read.Service
+	beacons     *read.Beacons
+	tlog        *read.Tlog
+	submissions *submit.Service
+	votes       *votes.Service
 	reports     *reports
 	operations  *operations
 	explainer   explainer
 
 	// Several parts share each of these.
-	waiting  *quota // submissions
-	watchers *quota // requests that wait for decisions, agreements and attestations
-	others   *quota // requests of paths without a limit of their own
-	answers  *quota // bytes
-	bodies   *incomingBodies
-	senders  *senders
+	waiting  *httpio.Quota // submissions
+	watchers *httpio.Quota // requests that wait for decisions, agreements and attestations
+	others   *httpio.Quota // requests of paths without a limit of their own
+	answers  *httpio.Quota // bytes
+	bodies   *httpio.IncomingBodies
+	senders  *httpio.Senders
 
-	refused      refusals
+	refused      httpio.Refusals
 	refusedTotal *prometheus.CounterVec
 	requests     requests
 	scraper      http.Handler // nil: no metrics
@@ -61,7 +67,7 @@ func New(conf Config) (*Server, error) {
 	if conf.Node != nil {
 		source, maxValue = conf.Node, conf.Node.Limits().MaxValue
 	}
-	guard, err := newGuard(guardConfig{
+	guard, err := auth.New(auth.Config{
 		Policy: conf.Policy, Issuers: conf.Issuers, Origins: conf.Origins, Tlog: conf.Tlog != nil, Cluster: source.Cluster,
 	})
 	if err != nil {
@@ -74,17 +80,17 @@ func New(conf Config) (*Server, error) {
 		guard:     guard,
 		explainer: explainer{source: source, whyHalted: conf.Halted, incomplete: conf.Incomplete},
 
-		waiting:  newQuota(waitingName, 2*int64(conf.Limits.Waiting)),
-		watchers: newQuota("watching", 2*int64(conf.Limits.Watching)),
-		others:   newQuota("requests", 2*int64(conf.Limits.Requests)),
-		answers:  newQuota("answers", 2*conf.Limits.Answers),
-		bodies:   newIncomingBodies(2 * max(conf.Limits.Bodies, largestCost(maxValue))),
+		waiting:  httpio.NewQuota(waitingName, 2*int64(conf.Limits.Waiting)),
+		watchers: httpio.NewQuota("watching", 2*int64(conf.Limits.Watching)),
+		others:   httpio.NewQuota("requests", 2*int64(conf.Limits.Requests)),
+		answers:  httpio.NewQuota("answers", 2*conf.Limits.Answers),
+		bodies:   httpio.NewIncomingBodies(2 * max(conf.Limits.Bodies, form.LargestCost(maxValue))),
 
 		refusedTotal: newRefusedCounter(),
 		requests:     newRequests(),
 	}
-	s.refused = newRefusals(conf.Log, func(reason, client string) { s.refusedTotal.WithLabelValues(reason, client).Inc() })
-	s.senders = newSenders(s.answers, s.refused)
+	s.refused = httpio.NewRefusals(conf.Log, func(reason, client string) { s.refusedTotal.WithLabelValues(reason, client).Inc() })
+	s.senders = httpio.NewSenders(s.answers, s.refused)
 	s.wireParts()
 	if conf.Metrics != nil {
 		if err := s.registerMetrics(conf.Metrics); err != nil {
@@ -92,7 +98,7 @@ func New(conf Config) (*Server, error) {
 		}
 		s.scraper = newScraper(conf.Metrics)
 	}
-	s.router = guard.withOrigins(s.routes())
+	s.router = guard.WithOrigins(s.routes())
 	return s, nil
 }
 
@@ -102,20 +108,20 @@ func (s *Server) wireParts() {
 	if conf.Issuers != nil {
 		members = conf.Issuers.Len()
 	}
-	s.submissions = newSubmitService(submitConfig{
+	s.submissions = submit.New(submit.Config{
 		Node: conf.Node, Explain: explain, Waiting: s.waiting, Bodies: s.bodies, TokenBytes: conf.Limits.TokenBytes, Members: members, Log: s.log,
 	})
-	s.votes = newVotesService(votesConfig{Node: conf.Node, Explain: explain, Waiting: s.waiting, Watchers: s.watchers, Bodies: s.bodies})
-	s.reads = newLogService(logConfig{
-		Source: s.source, Stopped: node.ErrStopped, Explain: explain, Submitted: s.submissions.submitted,
-		Readers: conf.Limits.Readers, Watchers: s.watchers, Answers: s.answers,
+	s.votes = votes.New(votes.Config{Node: conf.Node, Explain: explain, Waiting: s.waiting, Watchers: s.watchers, Bodies: s.bodies})
+	s.reads = read.New(read.Config{
+		Source: s.source, Stopped: node.ErrStopped, Explain: explain, Submitted: s.submissions.Submitted,
+		Readers: conf.Limits.Readers, Memory: usableMemory(), Watchers: s.watchers, Answers: s.answers,
 	})
-	s.beacons = newBeaconService(s.source, s.watchers, s.others)
-	s.tlog = newTlogService(tlogConfig{
+	s.beacons = read.NewBeacons(s.source, s.watchers, s.others)
+	s.tlog = read.NewTlog(read.TlogConfig{
 		Source: s.source, Tlog: conf.Tlog, Readers: s.reads.Readers(), Watchers: s.watchers, Waiting: s.waiting, Bodies: s.bodies, Log: s.log,
 	})
 	s.reports = &reports{conf: conf, source: s.source, explain: explain}
-	s.operations = &operations{conf: conf, admitFollower: s.reads.admitFollower, profiling: newQuota("profiles", 1)}
+	s.operations = &operations{conf: conf, admitFollower: s.reads.AdmitFollower, profiling: httpio.NewQuota("profiles", 1)}
 }
 
 // Run serves until ctx ends. Then it waits for the last answers and returns nil. It returns an
@@ -128,7 +134,7 @@ func (s *Server) Run(ctx context.Context) error {
 			return err
 		}
 	}
-	clients := newConns(ln, s.conf.Limits.Connections, func(from string) { s.refused.count("connections", from) })
+	clients := httpio.NewConns(ln, s.conf.Limits.Connections, func(from string) { s.refused.Count("connections", from) })
 	base, stop := context.WithCancelCause(context.WithoutCancel(ctx))
 	defer stop(nil)
 	srv := &http.Server{
@@ -137,8 +143,8 @@ func (s *Server) Run(ctx context.Context) error {
 		ErrorLog:    slog.NewLogLogger(s.log.Handler(), slog.LevelDebug),
 	}
 	s.log.Info("api is listening", "addr", ln.Addr().String())
-	err := serveConns(ctx, srv, clients, s.conf.TLS, func() { stop(errStopping) })
-	if pace.Within(base.Done(), stopTimeout, s.drain) != nil {
+	err := httpio.ServeConns(ctx, srv, clients, s.conf.TLS, func() { stop(httpio.ErrStopping) })
+	if pace.Within(base.Done(), httpio.StopTimeout, s.drain) != nil {
 		s.log.Warn("api stopped with requests still in progress")
 	}
 	return err

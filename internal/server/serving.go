@@ -7,6 +7,9 @@ import (
 	"net/http"
 	"runtime/debug"
 	"time"
+
+	"abad/internal/httpio"
+	"abad/internal/server/read"
 )
 
 // ServeHTTP answers one request in the same way as [Server.Run]. It refuses foreign requests, turns
@@ -14,32 +17,32 @@ import (
 func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	s.running.RLock()
 	defer s.running.RUnlock()
-	out := newReply(w, r, s.senders)
-	defer out.end()
+	out := httpio.NewReply(w, r, s.senders)
+	defer out.End()
 	defer s.recover(out, r)
 	began := time.Now()
-	out.expectBody(r, began)     // before the look at the policy
-	out.policy = s.conf.Policy() // once, because it looks at a file
-	err := s.guard.admit(r, out.policy)
+	out.ExpectBody(r, began)     // before the look at the policy
+	out.Policy = s.conf.Policy() // once, because it looks at a file
+	err := s.guard.Admit(r, out.Policy)
 	if err == nil && s.stopped {
-		err = stopping()
+		err = httpio.Stopping()
 	}
-	out.closeIfCancelled(r)
+	out.CloseIfCancelled(r)
 	if err != nil {
 		s.fail(out, r, err)
-		s.requests.count(refusedRoute, out.status)
+		s.requests.count(refusedRoute, out.Status)
 	} else {
-		s.router.ServeHTTP(out, withChain(r))
+		s.router.ServeHTTP(out, read.WithChain(r))
 	}
-	out.linger(r)
+	out.Linger(r)
 	if s.log.Enabled(r.Context(), slog.LevelDebug) {
-		s.log.Debug("api request", "request", out.id, "token", out.who, "method", r.Method, "path", short(r.URL.Path), "status", out.status, "ms", time.Since(began).Milliseconds())
+		s.log.Debug("api request", "request", out.ID, "token", out.Who, "method", r.Method, "path", httpio.Short(r.URL.Path), "status", out.Status, "ms", time.Since(began).Milliseconds())
 	}
-	out.abortIfUnanswered(r)
+	out.AbortIfUnanswered(r)
 }
 
 // recover handles the panic of a handler. One request must not stop the node.
-func (s *Server) recover(w *reply, r *http.Request) {
+func (s *Server) recover(w *httpio.Reply, r *http.Request) {
 	cause := recover()
 	if cause == nil {
 		return
@@ -47,24 +50,24 @@ func (s *Server) recover(w *reply, r *http.Request) {
 	if cause == http.ErrAbortHandler {
 		panic(cause)
 	}
-	s.log.Error("api handler panicked", "request", w.id, "method", r.Method, "path", short(r.URL.Path), "err", cause, "stack", string(debug.Stack()))
-	s.fail(w, r, problemf(http.StatusInternalServerError, "internal error").withHint("it is in the node's log; please report it"))
+	s.log.Error("api handler panicked", "request", w.ID, "method", r.Method, "path", httpio.Short(r.URL.Path), "err", cause, "stack", string(debug.Stack()))
+	s.fail(w, r, httpio.Problemf(http.StatusInternalServerError, "internal error").WithHint("it is in the node's log; please report it"))
 }
 
 // fail answers a request with an error. If the client seems to have gone, it does nothing.
-func (s *Server) fail(w *reply, r *http.Request, err error) {
+func (s *Server) fail(w *httpio.Reply, r *http.Request, err error) {
 	p := s.explainer.explain(err)
 	switch {
 	case p != nil:
-	case errors.Is(context.Cause(r.Context()), errStopping):
-		p = stopping()
+	case errors.Is(context.Cause(r.Context()), httpio.ErrStopping):
+		p = httpio.Stopping()
 	case r.Context().Err() != nil:
 		return
-	case w.broken:
+	case w.Broken:
 		panic(http.ErrAbortHandler)
 	default:
-		s.log.Error("api request failed", "request", w.id, "method", r.Method, "path", short(r.URL.Path), "err", err)
-		p = problemf(http.StatusInternalServerError, "internal error").withHint("the reason is in the node's log")
+		s.log.Error("api request failed", "request", w.ID, "method", r.Method, "path", httpio.Short(r.URL.Path), "err", err)
+		p = httpio.Problemf(http.StatusInternalServerError, "internal error").WithHint("the reason is in the node's log")
 	}
-	answerProblem(w, p)
+	httpio.AnswerProblem(w, p)
 }

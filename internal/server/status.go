@@ -13,43 +13,45 @@ import (
 	"golang.org/x/sync/singleflight"
 
 	"abad/api"
+	"abad/internal/httpio"
 	"abad/internal/log/fresh"
 	"abad/internal/log/logstore"
 	"abad/internal/node"
+	"abad/internal/server/read"
 )
 
 // reports serves what a node or a follower says about itself.
 type reports struct {
 	conf    Config
-	source  Source
-	explain func(error) *problem
+	source  read.Source
+	explain func(error) *httpio.Problem
 	probes  singleflight.Group // shared by simultaneous probes
 }
 
-func (s *reports) getStatus(w *reply, r *http.Request) error {
-	q, err := queryOrNumber(r, "nonce")
+func (s *reports) getStatus(w *httpio.Reply, r *http.Request) error {
+	q, err := httpio.QueryOrNumber(r, "nonce")
 	if err != nil {
 		return err
 	}
 	nonce := q.Get("nonce")
-	if _, isFresh := freshAt(r); q.Has("nonce") && (!isFresh || nonce == "" || len(nonce) > fresh.MaxNonce) {
-		return problemf(http.StatusBadRequest, "a nonce has 1 to %d bytes, and needs fresh=true", fresh.MaxNonce)
+	if _, isFresh := read.FreshAt(r); q.Has("nonce") && (!isFresh || nonce == "" || len(nonce) > fresh.MaxNonce) {
+		return httpio.Problemf(http.StatusBadRequest, "a nonce has 1 to %d bytes, and needs fresh=true", fresh.MaxNonce)
 	}
-	st, err := inTime(r.Context(), s.source.Status)
+	st, err := httpio.InTime(r.Context(), s.source.Status)
 	if err != nil {
 		return err
 	}
 	if nonce != "" && s.conf.Node != nil {
 		st.Signature = s.conf.Node.SignHeight(st.Status, nonce)
 	}
-	answer(w, http.StatusOK, st.Status)
+	httpio.Answer(w, http.StatusOK, st.Status)
 	return nil
 }
 
 // getHealth answers as long as the process works, whatever the state of the node. Supervisors
 // restart the process by this, and must not do so when peers are down.
-func (s *reports) getHealth(w *reply, r *http.Request) error {
-	answer(w, http.StatusOK, map[string]bool{"alive": true})
+func (s *reports) getHealth(w *httpio.Reply, r *http.Request) error {
+	httpio.Answer(w, http.StatusOK, map[string]bool{"alive": true})
 	return nil
 }
 
@@ -58,8 +60,8 @@ func (s *reports) getHealth(w *reply, r *http.Request) error {
 //
 // It has no limit, so a probe gets its answer however much others ask. Simultaneous requests share
 // one status.
-func (s *reports) getReady(w *reply, r *http.Request) error {
-	looked := s.probes.DoChan("", func() (any, error) { return inTime(context.WithoutCancel(r.Context()), s.source.Status) })
+func (s *reports) getReady(w *httpio.Reply, r *http.Request) error {
+	looked := s.probes.DoChan("", func() (any, error) { return httpio.InTime(context.WithoutCancel(r.Context()), s.source.Status) })
 	var st node.Status
 	var err error
 	select {
@@ -73,46 +75,46 @@ func (s *reports) getReady(w *reply, r *http.Request) error {
 		if p == nil {
 			return err // for instance because the client has gone
 		}
-		answerUnready(w, api.Ready{Checks: []api.ReadyCheck{{Name: "driver", Text: p.text}}}, p)
+		answerUnready(w, api.Ready{Checks: []api.ReadyCheck{{Name: "driver", Text: p.Text}}}, p)
 		return nil
 	}
 	document := api.Ready{Ready: st.Ready, Checks: append([]api.ReadyCheck{{Name: "driver", OK: true, Text: "the node answers"}}, st.Checks...)}
 	if document.Ready {
-		answer(w, http.StatusOK, document)
+		httpio.Answer(w, http.StatusOK, document)
 		return nil
 	}
-	answerUnready(w, document, problemf(http.StatusServiceUnavailable, "not ready: %s", strings.Join(st.Unready, "; ")).withCode(api.CodeNotReady).
-		withHint("it becomes ready automatically once enough nodes are connected; abad status shows which are missing"))
+	answerUnready(w, document, httpio.Problemf(http.StatusServiceUnavailable, "not ready: %s", strings.Join(st.Unready, "; ")).WithCode(api.CodeNotReady).
+		WithHint("it becomes ready automatically once enough nodes are connected; abad status shows which are missing"))
 	return nil
 }
 
-func answerUnready(w *reply, document api.Ready, p *problem) {
-	document.Error = p.document(w)
-	answer(w, http.StatusServiceUnavailable, document)
+func answerUnready(w *httpio.Reply, document api.Ready, p *httpio.Problem) {
+	document.Error = p.Document(w)
+	httpio.Answer(w, http.StatusServiceUnavailable, document)
 }
 
 // getMembers shows the members. They change only by the files in their homes: whoever could do that here,
 // at n-f nodes, would own the cluster.
 func (s *reports) getMembers(r *http.Request) (any, error) {
-	return inTime(r.Context(), s.conf.Members)
+	return httpio.InTime(r.Context(), s.conf.Members)
 }
 
 func (s *reports) getEras(*http.Request) (any, error) { return s.conf.Eras() }
 
 func (s *reports) getEpochs(r *http.Request) (any, error) {
-	return inTime(r.Context(), s.conf.Node.Epochs)
+	return httpio.InTime(r.Context(), s.conf.Node.Epochs)
 }
 
 func (s *reports) getEpoch(r *http.Request) (any, error) {
 	epoch, err := strconv.ParseUint(r.PathValue("epoch"), 10, 64)
 	if err != nil {
-		return nil, problemf(http.StatusBadRequest, "%q is not an epoch", short(r.PathValue("epoch"))).
-			withHint("an epoch has the number of its block, like /v1/epochs/12")
+		return nil, httpio.Problemf(http.StatusBadRequest, "%q is not an epoch", httpio.Short(r.PathValue("epoch"))).
+			WithHint("an epoch has the number of its block, like /v1/epochs/12")
 	}
 	view, err := s.conf.Node.Epoch(epoch)
 	if errors.Is(err, logstore.ErrNotFound) {
-		return nil, problemf(http.StatusNotFound, "the votes of epoch %d are not retained", epoch).
-			withHint("a node retains those of its newest blocks since it started; /v1/epochs lists the epochs in progress")
+		return nil, httpio.Problemf(http.StatusNotFound, "the votes of epoch %d are not retained", epoch).
+			WithHint("a node retains those of its newest blocks since it started; /v1/epochs lists the epochs in progress")
 	}
 	return view, err
 }
@@ -120,9 +122,9 @@ func (s *reports) getEpoch(r *http.Request) (any, error) {
 func (s *reports) getActivity(*http.Request) (any, error) { return s.conf.Node.Activity(), nil }
 
 func (s *reports) getLinks(r *http.Request) (any, error) {
-	links, err := inTime(r.Context(), s.conf.Node.Links)
+	links, err := httpio.InTime(r.Context(), s.conf.Node.Links)
 	for i, v := range links.Views {
-		links.Views[i].Error = short(v.Error) // a peer may have chosen the words
+		links.Views[i].Error = httpio.Short(v.Error) // a peer may have chosen the words
 	}
 	return links, err
 }

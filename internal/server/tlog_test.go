@@ -16,14 +16,14 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"abad/internal/node/mempool"
-
 	"abad/batch"
 	"abad/client"
 	"abad/internal/base/access"
 	"abad/internal/log/logstore"
 	"abad/internal/node"
+	"abad/internal/node/mempool"
 	"abad/internal/server"
+	"abad/internal/server/read"
 	"abad/internal/testing/apitest"
 	"abad/internal/testing/testnet"
 	"abad/internal/testing/tier"
@@ -176,7 +176,7 @@ func TestTlogForStrangers(t *testing.T) {
 
 // lagging is a follower that does not have the last block when it is first asked.
 type lagging struct {
-	server.Source
+	read.Source
 	misses atomic.Int32
 	ready  bool
 }

@@ -5,11 +5,11 @@ import (
 	"net/http"
 	"testing"
 
-	"abad/internal/node/mempool"
-
 	"abad/batch"
 	"abad/internal/log/logstore"
+	"abad/internal/node/mempool"
 	"abad/internal/server"
+	"abad/internal/server/submit"
 )
 
 // asked is a node that notes for whom it looks an id up.
@@ -23,7 +23,7 @@ func (a asked) Find(ctx context.Context, id batch.ValueID) (mempool.Receipt, err
 	return a.Node.Find(ctx, id)
 }
 
-func (a asked) Recall(ctx context.Context, own bool, vs ...batch.Value) (int, server.Ticket, error) {
+func (a asked) Recall(ctx context.Context, own bool, vs ...batch.Value) (int, submit.Ticket, error) {
 	*a.client = logstore.ClientOf(ctx)
 	return a.Node.Recall(ctx, own, vs...)
 }

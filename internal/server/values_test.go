@@ -11,16 +11,16 @@ import (
 	"testing"
 	"testing/synctest"
 
-	"abad/internal/node/mempool"
-
 	"abad/api"
 	"abad/batch"
 	"abad/client"
 	"abad/coin/cointest"
 	"abad/internal/log/logstore"
 	"abad/internal/node"
+	"abad/internal/node/mempool"
 	"abad/internal/protocol/agree"
 	"abad/internal/server"
+	"abad/internal/server/form"
 	"abad/internal/testing/apitest"
 )
 
@@ -193,7 +193,7 @@ func TestBadSubmissions(t *testing.T) {
 		{"bad query", "?wait=%zz", "x", nil, 400, "malformed"},
 		{"over the limit", "", over, nil, 413, "1048576"},
 		{"value over", "", `{"text":"` + over + `"}`, asJSON, 413, "1048576"},
-		{"JSON over", "", strings.Repeat(" ", batch.MaxValue*server.JSONSpelling+server.JSONAround+1), asJSON, 413, "octet-stream"},
+		{"JSON over", "", strings.Repeat(" ", batch.MaxValue*form.JSONSpelling+form.JSONAround+1), asJSON, 413, "octet-stream"},
 		{"form", "", "x", kind("multipart/form-data; boundary=x"), 415, "multipart"},
 		{"gzip", "", "x", []string{"Content-Encoding", "gzip"}, 415, "gzip"},
 		{"charset", "", `{"text":"x"}`, kind("application/json; charset=latin1"), 415, "latin1"},

@@ -14,7 +14,9 @@ import (
 
 	"abad/api"
 	"abad/batch"
+	"abad/internal/httpio"
 	"abad/internal/server"
+	"abad/internal/server/submit"
 )
 
 // valueStream is an open stream of submissions.
@@ -80,7 +82,7 @@ func (v *valueStream) answer() (api.Answer, error) {
 // idle checks that only heartbeats arrive for this time.
 func (v *valueStream) idle(d time.Duration) {
 	v.t.Helper()
-	for range d / server.Heartbeat {
+	for range d / httpio.Heartbeat {
 		if a, err := api.ReadAnswer(v.in); err != nil || a.Kind != api.Alive {
 			v.t.Fatalf("%+v %v", a, err)
 		}
@@ -232,15 +234,15 @@ func TestValueStreamFlight(t *testing.T) {
 		v := p.values()
 		const together, more = 119, 9114 // 21 bytes each: more than the buffers hold
 		go func() {
-			for range (server.StreamFlight + more - 1) / together {
+			for range (submit.StreamFlight + more - 1) / together {
 				v.send(slices.Repeat([]string{"x"}, together)...)
 			}
 			v.send("x")
 			v.close()
 		}()
 		synctest.Wait()
-		if n := p.log.Queued(); n != server.StreamFlight {
-			t.Fatalf("%d values at the node, and a stream may have %d", n, server.StreamFlight)
+		if n := p.log.Queued(); n != submit.StreamFlight {
+			t.Fatalf("%d values at the node, and a stream may have %d", n, submit.StreamFlight)
 		}
 		done := make(chan struct{})
 		go func() {
@@ -263,7 +265,7 @@ func TestValueStreamFlight(t *testing.T) {
 			}
 		}
 		close(done)
-		if got != server.StreamFlight+more {
+		if got != submit.StreamFlight+more {
 			t.Fatalf("%d answers", got)
 		}
 	})
@@ -276,14 +278,14 @@ func TestValueStreamWaitsForFlight(t *testing.T) {
 		defer p.end()
 		p.log.Hold()
 		v := p.values()
-		v.send(slices.Repeat([]string{"x"}, server.StreamFlight)...)
+		v.send(slices.Repeat([]string{"x"}, submit.StreamFlight)...)
 		go func() {
 			v.send(string(make([]byte, 200_000)))
 			v.close()
 		}()
-		v.idle(2 * server.ReadTimeout)
+		v.idle(2 * httpio.ReadTimeout)
 		p.log.Commit()
-		for i := range server.StreamFlight {
+		for i := range submit.StreamFlight {
 			v.want(fmt.Sprintf("1.%d", i))
 		}
 		time.Sleep(time.Second)
@@ -310,10 +312,10 @@ func TestValueStreamSlowReader(t *testing.T) {
 			}
 		}()
 		synctest.Wait()
-		if n := p.log.Asked(); n > 3*server.StreamFlight {
+		if n := p.log.Asked(); n > 3*submit.StreamFlight {
 			t.Fatalf("the node took %d values of a client that takes no answers", n)
 		}
-		time.Sleep(2 * server.WriteTimeout)
+		time.Sleep(2 * httpio.WriteTimeout)
 		if err := <-done; err == nil {
 			t.Fatal("the client is still served")
 		}
@@ -385,7 +387,7 @@ func TestValueStreamLateValue(t *testing.T) {
 			began := time.Now()
 			v.want("-408")
 			v.wantEnd()
-			if took := time.Since(began); took != server.ReadTimeout {
+			if took := time.Since(began); took != httpio.ReadTimeout {
 				t.Fatalf("it ended after %v", took)
 			}
 			v.conn.Close()

@@ -32,7 +32,7 @@ var pastBugs = map[string][]mutants.Patch{
 
 	"topics-index":     {{File: "internal/log/topics/garbage.go", Old: "revived >= s.Freed", New: "revived == s.Freed"}},
 	"pruned-current":   {before("internal/log/topics/service.go", "s := &Service{conf: conf,", "conf.PruneCurrent = true")},
-	"late-refusal":     {{File: "internal/server/answer.go", Old: "if !p.refuses() {", New: "if true {"}},
+	"late-refusal":     {{File: "internal/httpio/answer.go", Old: "if !p.Refuses() {", New: "if true {"}},
 	"pruned-too-early": {{File: "internal/node/pruning.go", Old: "min(n.replicated.height(), ", New: "min("}},
 	"different-headers": {before("internal/node/transfer/transfer.go", `t.conf.Log.Info("state transfer is complete"`, `top := t.store.Height()
 		first := top + 1 - min(top, cmp.Or(t.conf.Retain.Blocks, top), 256)

@@ -29,7 +29,7 @@ var knobPatches = []mutants.Patch{
 	{File: "internal/node/mempool/batcher.go", Old: "case b.expiry.Load().has(v.ID.Birth()):", New: "case b.expiry.Load().has(v.ID.Birth()) && !knobs.Read().Repeats:"},
 	{File: "internal/node/rollback/guard.go", Old: "if w.peers.Quorum.All() == 1", New: "if knobs.Read().Byzantine || w.peers.Quorum.All() == 1"},
 	{File: "internal/node/rollback/guard.go", Old: "own && !s.knows(t) {", New: "own && !s.knows(t) && !knobs.Read().Byzantine {"},
-	{File: "internal/server/values.go", Old: "topic.Is(v.Payload)", New: "topic.Is(v.Payload) && !knobs.Read().Byzantine"},
+	{File: "internal/server/submit/values.go", Old: "topic.Is(v.Payload)", New: "topic.Is(v.Payload) && !knobs.Read().Byzantine"},
 	{File: "internal/node/tick.go", Old: "if len(out) > 0 {", New: "if len(out) > 0 && !knobs.Read().Lies.NoVotes {"},
 	before("internal/node/tick.go", "for _, b := range r.Batches {", "if knobs.Read().Lies.NoBatches { r.Batches = nil }"),
 	before("net/push.go", "if len(head) > MaxHead {", "if knobs.Read().Lies.NoBatches { return true }"),

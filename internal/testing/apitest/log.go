@@ -12,15 +12,15 @@ import (
 	"sync"
 	"time"
 
-	"abad/internal/node/mempool"
-
 	"abad/api"
 	"abad/batch"
 	"abad/bft"
 	"abad/internal/log/logstore"
 	"abad/internal/log/topics"
 	"abad/internal/node"
+	"abad/internal/node/mempool"
 	"abad/internal/server"
+	"abad/internal/server/submit"
 	"abad/ledger"
 )
 
@@ -161,12 +161,12 @@ func (l *Log) NewID() batch.ValueID {
 }
 
 // Recall knows no id: this log has no index.
-func (l *Log) Recall(_ context.Context, _ bool, vs ...batch.Value) (int, server.Ticket, error) {
+func (l *Log) Recall(_ context.Context, _ bool, vs ...batch.Value) (int, submit.Ticket, error) {
 	return len(vs), nil, nil
 }
 
 // Enqueue takes values in, as many as a node would.
-func (l *Log) Enqueue(came time.Time, vs ...batch.Value) (server.Ticket, error) {
+func (l *Log) Enqueue(came time.Time, vs ...batch.Value) (submit.Ticket, error) {
 	defer l.lock()()
 	t := &ticket{log: l, came: came}
 	for i, v := range vs {
