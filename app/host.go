@@ -17,6 +17,7 @@ import (
 	"abad/bft"
 	"abad/client"
 	"abad/internal/base/pace"
+	"abad/internal/httpio"
 )
 
 // Options configures a [Host].
@@ -100,10 +101,10 @@ func NewHost(a App, o Options) (*Host, error) {
 		return nil, err
 	}
 	h := &Host{options: o, machine: m, node: node, damage: damage, now: time.Now}
-	h.waiting, h.live = newQuota(maxWaiting, maxOfUser), newQuota(maxLive, maxLive/2)
-	h.late, h.copying = newQuota(maxLate, maxLate/2), newQuota(maxCopying, maxCopying/2)
-	h.sending, h.thinking = newQuota(maxSending, maxSending/2), make(chan struct{}, maxThinking)
-	h.sealed = newQuota(maxSealed, maxSealedFrom)
+	h.waiting, h.live = httpio.NewPlaces(maxWaiting, maxOfUser), httpio.NewPlaces(maxLive, maxLive/2)
+	h.late, h.copying = httpio.NewPlaces(maxLate, maxLate/2), httpio.NewPlaces(maxCopying, maxCopying/2)
+	h.sending, h.thinking = httpio.NewPlaces(maxSending, maxSending/2), make(chan struct{}, maxThinking)
+	h.sealed = httpio.NewPlaces(maxSealed, maxSealedFrom)
 	h.routes = h.newRoutes(a)
 	return h, nil
 }

@@ -12,6 +12,7 @@ import (
 	"abad/api"
 	"abad/bft"
 	"abad/client"
+	"abad/internal/httpio"
 )
 
 // Pages is an optional interface for an [App]. The host serves the files that it returns, such as the application's web
@@ -107,10 +108,7 @@ func (h *Host) ServeHTTP(w http.ResponseWriter, r *http.Request) { h.routes.Serv
 // clients that send slowly or not at all. The timeout is long, because a browser opens connections before it needs
 // them, and a page fails to load a script if one has been closed by then. [Main] uses this server.
 func NewServer(handler http.Handler) *http.Server {
-	return &http.Server{
-		Handler: handler, ReadTimeout: 2 * time.Minute, MaxHeaderBytes: 16 << 10,
-		ConnState: newCrowd(maxConnections).track,
-	}
+	return httpio.NewServer(handler, maxConnections)
 }
 
 func (h *Host) newRoutes(a App) http.Handler {
@@ -142,7 +140,7 @@ func (h *Host) newRoutes(a App) http.Handler {
 		// Commands are signed and everybody may read. So a page can go on at another host
 		// when its own does not answer.
 		w.Header().Set("Access-Control-Allow-Origin", "*")
-		mux.ServeHTTP(&unrouted{ResponseWriter: steady{w}}, r)
+		mux.ServeHTTP(&unrouted{ResponseWriter: httpio.Steady{ResponseWriter: w, Wait: writeWait}}, r)
 	})
 }
 

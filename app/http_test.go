@@ -18,6 +18,7 @@ import (
 
 	"abad/client"
 	"abad/internal/base/pace"
+	"abad/internal/httpio"
 )
 
 // huge is an application with a large page.
@@ -79,7 +80,7 @@ func (r *slowReader) Write(data []byte) (int, error) {
 
 func TestSlowReaderGetsALongAnswer(t *testing.T) {
 	reader, answer := &slowReader{ResponseRecorder: httptest.NewRecorder()}, strings.Repeat("x", MaxAnswer-3)
-	reply(steady{reader}, http.StatusOK, answer)
+	reply(httpio.Steady{ResponseWriter: reader, Wait: writeWait}, http.StatusOK, answer)
 	if reader.Body.String() != `"`+answer+"\"\n" {
 		t.Errorf("the reader got %d bytes of %d", reader.Body.Len(), MaxAnswer)
 	}
@@ -116,38 +117,6 @@ func TestPlaces(t *testing.T) {
 		}
 		if got := ask(path, third); got != http.StatusTooManyRequests {
 			t.Errorf("%s: all places are taken, and another one gets %d", path, got)
-		}
-	}
-}
-
-func TestTooManyConnections(t *testing.T) {
-	server := httptest.NewUnstartedServer(http.NotFoundHandler())
-	server.Config.ConnState = newCrowd(2).track
-	server.Start()
-	defer server.Close()
-	ask := func() (net.Conn, error) {
-		c, err := net.Dial("tcp", server.Listener.Addr().String())
-		if err != nil {
-			t.Fatal(err)
-		}
-		io.WriteString(c, "GET / HTTP/1.1\r\nHost: x\r\n\r\n")
-		_, err = c.Read(make([]byte, 1))
-		return c, err
-	}
-	var open []net.Conn
-	for i := range 3 {
-		c, err := ask()
-		if open = append(open, c); (err == nil) != (i < 2) {
-			t.Errorf("connection %d: %v", i, err)
-		}
-	}
-	defer open[1].Close()
-	open[0].Close()
-	for { // the server notices soon
-		c, err := ask()
-		c.Close()
-		if err == nil {
-			return
 		}
 	}
 }

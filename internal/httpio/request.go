@@ -128,7 +128,7 @@ func (r *Reply) Write(data []byte) (int, error) {
 	if r.gzip != nil {
 		return r.ResponseWriter.Write(data)
 	}
-	return r.send(data)
+	return inPieces(data, r.sendPiece)
 }
 
 // CloseIfCancelled makes this the last answer on a connection whose request is cancelled before it is served. All its later

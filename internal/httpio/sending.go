@@ -45,22 +45,43 @@ func (r *Reply) extendDeadline() {
 	_ = http.NewResponseController(r.ResponseWriter).SetWriteDeadline(now.Add(WriteTimeout))
 }
 
-// send writes to the connection, piece by piece.
-func (r *Reply) send(data []byte) (sent int, err error) {
-	for ; err == nil && sent < len(data); r.pieces++ {
-		if r.pieces == 1 {
-			r.senders.add(r.Exchange)
-		}
-		if r.pieces > 0 { // the first one has the deadline of the header
-			r.extendDeadline()
-		}
-		r.busy.Store(true)
-		var n int
-		n, err = r.ResponseWriter.Write(data[sent:min(len(data), sent+PieceBytes)])
-		sent += n
-		r.wrote(err)
+// inPieces calls write for each piece of data, until that fails.
+func inPieces(data []byte, write func(piece []byte) (int, error)) (sent int, err error) {
+	for n := 0; err == nil && sent < len(data); sent += n {
+		n, err = write(data[sent:min(len(data), sent+PieceBytes)])
 	}
 	return sent, err
+}
+
+// Steady writes to a reader who has to take each piece in time. It is for handlers that have no [Reply].
+type Steady struct {
+	http.ResponseWriter
+	Wait time.Duration // for each piece
+}
+
+func (s Steady) Write(data []byte) (int, error) {
+	return inPieces(data, func(piece []byte) (int, error) {
+		_ = http.NewResponseController(s.ResponseWriter).SetWriteDeadline(time.Now().Add(s.Wait)) // not possible in some tests
+		return s.ResponseWriter.Write(piece)
+	})
+}
+
+// Unwrap is for [http.ResponseController].
+func (s Steady) Unwrap() http.ResponseWriter { return s.ResponseWriter }
+
+// sendPiece writes to the connection.
+func (r *Reply) sendPiece(piece []byte) (int, error) {
+	if r.pieces == 1 {
+		r.senders.add(r.Exchange)
+	}
+	if r.pieces > 0 { // the first one has the deadline of the header
+		r.extendDeadline()
+	}
+	r.busy.Store(true)
+	n, err := r.ResponseWriter.Write(piece)
+	r.wrote(err)
+	r.pieces++
+	return n, err
 }
 
 // FlushError is for [http.ResponseController].
