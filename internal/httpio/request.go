@@ -109,7 +109,7 @@ func (r *Reply) WriteHeader(status int) {
 	} else {
 		r.extendDeadline()
 	}
-	if r.body.err != io.EOF && !r.shared {
+	if !r.body.whole.Load() && !r.shared {
 		r.Header().Set("Connection", "close") // otherwise the rest of the body could be read as a request
 	}
 	r.ResponseWriter.WriteHeader(status)
@@ -191,8 +191,8 @@ const (
 // requestBody is the body of a request. It remembers whether it was read to its end.
 type requestBody struct {
 	in    io.Reader
-	err   error
-	whole atomic.Bool // err is io.EOF
+	ended bool        // there is nothing more to read
+	whole atomic.Bool // because all of it was read
 	lease *lease      // while a handler runs that needs a role
 
 	// For the first read: the connection, and its count of reads when the request was authorized.
@@ -203,7 +203,7 @@ type requestBody struct {
 func (b *requestBody) Read(p []byte) (int, error) {
 	n, err := b.in.Read(p)
 	if err != nil {
-		b.err = err
+		b.ended = true
 		b.whole.Store(err == io.EOF)
 	}
 	// A short body has usually come with its header, so it was sent while the right held.
@@ -216,8 +216,11 @@ func (b *requestBody) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// ended reports whether there is nothing more to read.
-func (b *requestBody) ended() bool { return b.err != nil }
+// setEmpty makes it a body without bytes, which needs no read to end.
+func (b *requestBody) setEmpty() {
+	b.in, b.ended = http.NoBody, true
+	b.whole.Store(true)
+}
 
 // ExpectBody sets the deadline for a request's body, and allows an answer before the body is
 // complete. It must not set a deadline if there is no body: net/http clears the deadline when the
@@ -226,7 +229,7 @@ func (b *requestBody) ended() bool { return b.err != nil }
 // Call it before the request is authorized: the bytes that have arrived until now count as sent with that right.
 func (r *Reply) ExpectBody(request *http.Request, now time.Time) {
 	if request.Body == nil || request.Body == http.NoBody || r.shared && request.ContentLength == 0 {
-		r.body = requestBody{in: http.NoBody, err: io.EOF}
+		r.body.setEmpty()
 		return
 	}
 	r.body.in = request.Body
@@ -236,7 +239,7 @@ func (r *Reply) ExpectBody(request *http.Request, now time.Time) {
 	_ = http.NewResponseController(r.ResponseWriter).EnableFullDuplex() // fails only in tests
 	_ = r.SetReadDeadline(now.Add(ReadTimeout))
 	if r.shared && request.Method != http.MethodPost && request.Method != http.MethodPut {
-		r.body = requestBody{in: http.NoBody, err: io.EOF}
+		r.body.setEmpty()
 		go dropBody(request.Body)
 	}
 }
@@ -245,7 +248,7 @@ func (r *Reply) ExpectBody(request *http.Request, now time.Time) {
 // they have sent everything. If the connection ended early, they would see a broken connection, and
 // not the reason (RFC 9112, section 9.6).
 func (r *Reply) Linger(request *http.Request) {
-	if r.Status == 0 || r.body.ended() || http.NewResponseController(r.ResponseWriter).Flush() != nil {
+	if r.Status == 0 || r.body.ended || http.NewResponseController(r.ResponseWriter).Flush() != nil {
 		return // even if nobody is left to answer
 	}
 	stop := context.AfterFunc(request.Context(), func() { _ = r.SetReadDeadline(time.Now()) })
@@ -254,7 +257,7 @@ func (r *Reply) Linger(request *http.Request) {
 	if r.shared {
 		pause = SharedLingerPause
 	}
-	for last := time.Now().Add(lingerMax); !r.body.ended() && time.Now().Before(last) && request.Context().Err() == nil; {
+	for last := time.Now().Add(lingerMax); !r.body.ended && time.Now().Before(last) && request.Context().Err() == nil; {
 		_ = r.SetReadDeadline(time.Now().Add(pause))
 		_, _ = r.body.Read(rest)
 	}

@@ -3,6 +3,7 @@ package server
 import (
 	"net/http"
 	"net/http/httptest"
+	"strings"
 	"testing"
 	"time"
 
@@ -26,12 +27,12 @@ func TestLateDeadline(t *testing.T) {
 		t.Fatal(err)
 	}
 	var kept *httpio.Reply
-	s.router = http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
-		kept = w.(*httpio.Reply)
+	w := &timed{ResponseWriter: httptest.NewRecorder()}
+	s.router = http.HandlerFunc(func(out http.ResponseWriter, _ *http.Request) {
+		kept, w.deadlines = out.(*httpio.Reply), 0 // the body has got one
 		kept.SetReadDeadline(time.Now())
 	})
-	w := &timed{ResponseWriter: httptest.NewRecorder()}
-	s.ServeHTTP(w, httptest.NewRequest("GET", "http://localhost/", nil))
+	s.ServeHTTP(w, httptest.NewRequest("POST", "http://localhost/", strings.NewReader("unread")))
 	if kept.SetReadDeadline(time.Now()); w.deadlines != 1 {
 		t.Errorf("%d deadlines", w.deadlines)
 	}
