@@ -45,7 +45,7 @@ var nodeParts = map[string]string{
 var deterministic = []string{"coin", "internal/base/lanes"}
 
 // withoutNode has the parts of the server that followers use too.
-var withoutNode = []string{"internal/server/read", "internal/server/auth"}
+var withoutNode = []string{"internal/server/read", "internal/server/auth", "internal/server/form"}
 
 func within(dir, folder string) bool { return dir == folder || strings.HasPrefix(dir, folder+"/") }
 
