@@ -5,9 +5,10 @@
 //	admin  setting up, running and repairing nodes and followers
 //	demo   local clusters, benchmarks and simulations
 //
-// These share two more: command has errors, output and common flags, and connect finds the nodes to ask.
+// These share two packages without commands: command has errors, output and argument checks, and connect has the flags that select nodes.
 //
 // A new command goes into the package of its audience and into [Groups], with a transcript in test/cli/testdata/script.
+// CONTRIBUTING.md has the conventions, and the steps that document it.
 //
 // Its packages may import every other layer.
 package cli

@@ -1,4 +1,4 @@
-// Package lab runs clusters on this machine, with a process for each node, and does things to them.
+// Package lab runs clusters on this machine, with a process for each node, and injects faults and load.
 // None of it runs in a node.
 //
 //	Local     keeps a cluster running              abad local

@@ -28,8 +28,8 @@
 //
 // The state is never stored. After a crash, the files of the home say where to begin again ([life.load]).
 //
-// Package home has the files of a member. This layer is the top of the daemon, and may import the node, the follower, the server
-// and what is below them.
+// Package home has the files of a member. This layer may import the node, the follower, the server and the layers below them.
+// Within the daemon, only package abad is above it.
 package member
 
 import "fmt"

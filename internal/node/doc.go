@@ -8,7 +8,7 @@
 // In each tick (tick.go) the driver gives the replica everything that has arrived. It writes blocks and journal with one sync.
 // Only then does it send messages and receipts.
 //
-// This layer may import store, net, internal/log and what is below them. It knows nothing of HTTP or of the files of a home.
+// This layer may import internal/log, store, net and the layers below them. It knows nothing of HTTP or of the files of a home.
 //
 // # Parts
 //

@@ -1,4 +1,4 @@
-// Package server is the HTTP API of a node. Package api defines its JSON documents, and package
+// Package server is the HTTP API of a node or a follower. Package api defines its JSON documents, and package
 // client uses it.
 //
 // # Parts
@@ -13,13 +13,16 @@
 //	form     how requests spell values and ids, for the three above
 //	metrics  what /metrics says of a node or a follower
 //
-// Only the handlers about the process itself are here, in status.go and operations.go. Connections, quotas, bodies and
+// The handlers for status and operations are here, in status.go and operations.go. Connections, quotas, bodies and
 // answers are in internal/httpio. This package may import the node and all layers below it.
 //
 // A new route needs a handler in its part, a line in the table in routes.go, and a description in openapi.json. Unless
-// [auth.Needed] lists it, GET needs the role read, and all other methods the role operate.
+// [auth.Needed] lists it, GET needs the role read, and all other methods the role operate. A route that needs a node goes into
+// memberPaths, so that followers refuse it.
 //
 // # Routes
+//
+// These are the main ones. The table has all.
 //
 //	POST /v1/values             submit a value, wait until it is in a block
 //	POST /v1/values/stream      submit many on one connection, see package api
@@ -110,7 +113,8 @@
 // on loopback addresses. With tokens (package access), requests need "Authorization: Bearer TOKEN".
 // Without one they get 401, and with too low a role 403. GET needs read, submitting needs submit,
 // attesting topics of one's own needs app, and everything else needs operate, also backups,
-// profiles and the log level. /healthz and /readyz need no token. An address that other machines can reach also needs TLS.
+// profiles and the log level. /healthz, /readyz, the page, this API's description and /tlog/ need no token.
+// An address that other machines can reach also needs TLS.
 //
 // Web pages in a browser on this machine can reach loopback addresses too. There are two known
 // attacks. In DNS rebinding, a page's own host name is changed to point to 127.0.0.1, so the

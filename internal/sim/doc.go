@@ -32,6 +32,8 @@
 // A run without failures says little unless the simulator is known to find bugs. Package
 // mutants plants some bugs, and measures how soon the simulator finds them.
 //
-// This layer may import the protocols and internal/testing, and no node imports it. Faults of whole daemons, with their stores and
-// sockets, are injected in test/faults.
+// A new fault is drawn in plan.go and applied in faults.go, and a new lie goes into the table in lies.go. Faults of whole daemons,
+// with their stores and sockets, are injected in test/faults.
+//
+// This layer may import those below it, above all the protocols. No node imports it.
 package sim

@@ -2,13 +2,13 @@
 // parts, see README.md and docs/witnesses.md:
 //
 //   - The builder turns blocks into tiles. About once a second it makes them durable, and hands the tree on.
-//   - The cosigner signs that tree, and those of other members if they are a start of it.
+//   - The cosigner signs that tree, and those of other members if they are a prefix of it.
 //   - The publisher asks the others for their cosignatures, and writes the checkpoint when it has a quorum.
 //
-// The builder never waits for the publisher. So members who wait for each other's signatures still get on.
+// The builder never waits for the publisher. So members who wait for each other's signatures still make progress.
 //
-// Package tiles has the files, and c2sp the text formats. This layer may import the public core and internal/base. Its owner hands
-// it the blocks, so it imports neither internal/log nor internal/follow.
+// Package tiles has the files, and c2sp the text formats. This layer may import those below it. Its owner hands it the blocks,
+// so it imports neither internal/log nor internal/follow.
 package transparency
 
 import (

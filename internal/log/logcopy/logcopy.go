@@ -4,18 +4,18 @@
 //
 // # Adding a derived index
 //
-// Give the index a package beside this one, and a field in [Copy]. Then name it in each of these that concerns it:
+// Give the index a package beside this one, and a field in [Copy]. Then add it to each of these that applies:
 //
 //	New           makes it. Its requests to peers go into Config, and packages node and follow supply them
 //	Serve         runs it, if a halted node needs it too
-//	Advance       runs it otherwise. In both, it closes its files before its Run returns
+//	Advance       runs it otherwise. Either way, its Run must close its files before it returns
 //	Unneeded      keeps values from being pruned before it has read them; add it to TestPruningWaitsForEachIndex
 //	MakeRoom      runs it on a full disk, if it holds pruning back and is not in Serve
 //	BlocksFilled  tells it of blocks that arrive below the last one, and ValuesFilled of their values
 //	scrubbed      tells it of each block that the scrub has checked
 //
-// A node drops the meta records of a restored backup, unless Believable (internal/node/wiring.go) accepts them. An index that
-// must outlive the values gets its state from peers, as package topics does: followers get no snapshots.
+// A node drops the meta records of a restored backup, unless logstore.Believable or Believable in internal/node/wiring.go accepts them.
+// An index that must outlive the values gets its state from peers, as package topics does: followers get no snapshots.
 package logcopy
 
 import (
