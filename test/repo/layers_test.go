@@ -42,10 +42,14 @@ var nodeParts = map[string]string{
 }
 
 // deterministic packages are not pure, since they have caches or pools. But they do no I/O, so pure ones may import them.
-var deterministic = []string{"coin", "internal/base/lanes"}
+var deterministic = []string{"coin", "coin/bls12381", "internal/base/lanes"}
 
 // withoutNode has the parts of the server that followers use too.
 var withoutNode = []string{"internal/server/read", "internal/server/auth", "internal/server/form"}
+
+func withoutIO(dir string) bool {
+	return slices.Contains(pure, dir) || slices.Contains(deterministic, dir)
+}
 
 func within(dir, folder string) bool { return dir == folder || strings.HasPrefix(dir, folder+"/") }
 
@@ -64,8 +68,12 @@ func brokenRule(from, to string) string {
 	switch {
 	case layerOf(to) > layerOf(from):
 		return fmt.Sprintf("a package imports only its own layer and those below it, and %s is above %s", layers[layerOf(to)], layers[layerOf(from)])
-	case slices.Contains(pure, from) && !slices.Contains(pure, to) && !slices.Contains(deterministic, to):
+	case withoutIO(from) && !withoutIO(to):
 		return "a pure package imports only pure ones"
+	case from == "internal/sim" && !withoutIO(to) && to != "coin/cointest" && to != "internal/base/text":
+		return "the simulator has no real disk, link or clock"
+	case within(to, "internal/testing") && to != "internal/testing/liar" && !within(from, "internal/testing") && !within(from, "test"):
+		return "only tests import the helpers of tests, except for the liar of abad play"
 	case fromPart && toPart && !slices.Contains(strings.Fields(nodeParts[part]), other):
 		return "a part of the node imports only the parts that nodeParts lists for it"
 	case slices.Contains(withoutNode, from) && within(to, "internal/node"):
@@ -101,6 +109,9 @@ func TestWrongImportsNameTheirRule(t *testing.T) {
 		{"internal/node", "coin/cointest", "internal/testing is above internal/node"},
 		{"client", "store", "store is above client"},
 		{"ledger", "internal/base/system", "a pure package"},
+		{"coin", "internal/base/pace", "a pure package"},
+		{"internal/sim", "store", "no real disk"},
+		{"internal/cli/admin", "internal/testing/knobs", "only tests import"},
 		{"internal/node/mempool", "internal/node/transfer", "a part of the node"},
 		{"internal/server/read", "internal/node/mempool", "does not import the node"},
 		{"internal/server/read", "internal/server/submit", "needs the node"},
