@@ -52,6 +52,35 @@ func TestRetain(t *testing.T) {
 	}
 }
 
+func growUntilHeadersArePruned(t *testing.T, c *apitest.Cluster, f *Follower) {
+	t.Helper()
+	for i := 0; f.store.FirstBlock() == 1; i++ { // it prunes between blocks
+		if err := f.WaitCertificate(t.Context(), submit(t, c, "more")); err != nil || i == 100 {
+			t.Fatalf("no header is pruned: %v", err)
+		}
+	}
+}
+
+// A follower that catches up gets one certificate for many blocks. A block that pruning spares may thus have none, and is served all the same.
+func TestASparedBlockWithoutACertificate(t *testing.T) {
+	tier.Slow(t)
+	c := apitest.StartCluster(t, 1, nil)
+	submit(t, c, texts("value ", 200)...)
+	conf := config(t, c, c.URLs...)
+	conf.Retain = logstore.Retention{Blocks: 5, Headers: 10}
+	f, api, _ := run(t, conf)
+	growUntilHeadersArePruned(t, c, f)
+	if block, err := api.Block(t.Context(), 1); err != nil || block.Certificate == nil {
+		t.Errorf("block 1 has the certificate %v, want one: %v", block.Certificate, err)
+	}
+	if _, err := api.Certificate(t.Context(), 1); err != nil {
+		t.Errorf("the certificate of block 1: %v", err)
+	}
+	if _, err := f.Certificate(t.Context(), 2); !errors.Is(err, logstore.ErrPruned) {
+		t.Errorf("the certificate of block 2: %v, want %v", err, logstore.ErrPruned)
+	}
+}
+
 // Readers of pruned headers get 410.
 func TestRetainHeaders(t *testing.T) {
 	tier.Slow(t)
@@ -60,11 +89,7 @@ func TestRetainHeaders(t *testing.T) {
 	conf.Retain = logstore.Retention{Blocks: 5, Headers: 10}
 	f, _, stop := run(t, conf)
 	submit(t, c, texts("value ", 200)...)
-	for i := 0; f.store.FirstBlock() == 1; i++ { // it prunes between blocks
-		if err := f.WaitCertificate(t.Context(), submit(t, c, "more")); err != nil || i == 100 {
-			t.Fatalf("no header is pruned: %v", err)
-		}
-	}
+	growUntilHeadersArePruned(t, c, f)
 	stop()
 	conf.Retain.Headers = 0 // so that the first block stays the same
 	f, source, _ := run(t, conf)

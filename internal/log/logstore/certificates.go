@@ -20,6 +20,9 @@ func (r *Reader) Certificate(ctx context.Context, height uint64) (ledger.Certifi
 		return r.resigned(ctx, height)
 	}
 	c, err := ReadCertificate(r.conf.Store, height)
+	if errors.Is(err, ErrPruned) && r.conf.Store.IsKept(height) { // pruning has spared a block that had none
+		return r.onDemand.certifyOld(ctx, height)
+	}
 	if !errors.Is(err, store.ErrNotFound) || errors.Is(err, ErrPruned) || height == 0 || height > r.conf.Store.Height() {
 		return c, notFound(err)
 	}
@@ -100,7 +103,7 @@ func (o *onDemandCertifier) storeProved() error {
 	return o.store.PutCertificates(proved)
 }
 
-// certifyOld makes a certificate by the present key for a block of an earlier one.
+// certifyOld makes a certificate by the present key for an old block, and does not store it.
 func (o *onDemandCertifier) certifyOld(ctx context.Context, height uint64) (ledger.Certificate, error) {
 	end, err := o.turn.await(ctx)
 	if err != nil {
