@@ -220,3 +220,55 @@ func TestKeptBlocksHaveBeacons(t *testing.T) {
 		}
 	})
 }
+
+// sparedWithoutCertificate starts a cluster whose nodes have all spared block 1. Only a later certificate had proved it.
+func sparedWithoutCertificate(t *testing.T) *cluster {
+	t.Helper()
+	c, _ := withoutHeaders(t, 4, 0, 1, 2, 3)
+	for i, n := range c.nodes {
+		if _, err := n.store.Certificate(1); !n.store.IsKept(1) || !errors.Is(err, store.ErrNotFound) {
+			t.Fatalf("node %d: block 1 is spared: %v, and reading its certificate gives %v; want it spared without one", i, n.store.IsKept(1), err)
+		}
+	}
+	return c
+}
+
+// checkCertificate checks a certificate of a block with its beacon, under a node's present key.
+func checkCertificate(t *testing.T, n *Node, height uint64, cert ledger.Certificate) {
+	t.Helper()
+	hash, err := logstore.HashAt(n.store, height)
+	if err == nil {
+		err = n.Signer.Verify(height, hash, cert)
+	}
+	if err != nil {
+		t.Errorf("the certificate of block %d: %v, want one that verifies", height, err)
+	}
+}
+
+// The peers sign a spared block although they have pruned its neighbors too, and f of them are gone.
+func TestPeersSignASparedBlock(t *testing.T) {
+	tier.Slow(t)
+	inBubble(t, func(t *testing.T) {
+		c := sparedWithoutCertificate(t)
+		c.kill(3)
+		n := c.nodes[0]
+		cert, err := n.Certificate(within(t), 1)
+		if err != nil {
+			t.Fatalf("the certificate of block 1: %v, want one from the peers", err)
+		}
+		checkCertificate(t, n, 1, cert)
+
+		c.kill(0)
+		c.kill(1)
+		alone := c.nodes[2]
+		if _, err := alone.Certificate(within(t), 1); !errors.Is(err, logstore.ErrUncertified) || errors.Is(err, logstore.ErrPruned) {
+			t.Errorf("the certificate of block 1 without peers: %v, want only %v", err, logstore.ErrUncertified)
+		}
+		if _, err := alone.Certificate(within(t), 2); !errors.Is(err, logstore.ErrPruned) {
+			t.Errorf("the certificate of block 2: %v, want %v", err, logstore.ErrPruned)
+		}
+		if _, _, err := alone.Prove(within(t), 1, 0); !errors.Is(err, logstore.ErrPruned) {
+			t.Errorf("the proof of a value in block 1: %v, want %v", err, logstore.ErrPruned)
+		}
+	})
+}
