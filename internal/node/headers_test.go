@@ -2,6 +2,7 @@ package node
 
 import (
 	"bytes"
+	"context"
 	"errors"
 	"fmt"
 	"testing"
@@ -270,5 +271,53 @@ func TestPeersSignASparedBlock(t *testing.T) {
 		if _, _, err := alone.Prove(within(t), 1, 0); !errors.Is(err, logstore.ErrPruned) {
 			t.Errorf("the proof of a value in block 1: %v, want %v", err, logstore.ErrPruned)
 		}
+	})
+}
+
+// Otherwise each request would cost f+1 nodes a signature, and fail once they are gone.
+func TestTheCertificateOfASparedBlockIsKept(t *testing.T) {
+	tier.Slow(t)
+	inBubble(t, func(t *testing.T) {
+		c := sparedWithoutCertificate(t)
+		onDemand(t, func() (ledger.Certificate, error) { return c.nodes[0].Certificate(within(t), 1) })
+		eventually(t, "beacon 1", func() bool { beacon, _ := c.nodes[0].StoredBeacon(1); return beacon != nil })
+		c.killAll()
+		c.start(0)
+		cert, err := c.nodes[0].Certificate(within(t), 1)
+		if err != nil {
+			t.Fatalf("the certificate of block 1 without peers: %v, want the one that was served before", err)
+		}
+		checkCertificate(t, c.nodes[0], 1, cert)
+	})
+}
+
+// A new key signs the spared anchors like all others, before a reader asks.
+func TestANewKeySignsSparedBlocks(t *testing.T) {
+	tier.Slow(t)
+	inBubble(t, func(t *testing.T) {
+		c := sparedWithoutCertificate(t)
+		c.killAll()
+		c.renew()
+		c.startAll()
+		c.submitEach(0, 3000, 3002)
+		signed := func(n *Node) {
+			t.Helper()
+			cert, err := n.Certificate(within(t), 1)
+			if hash, _ := logstore.HashAt(n.store, 1); err == nil {
+				err = n.keys.Present.Verify(coin.BlockMessage(hash), cert.Block)
+			}
+			if err != nil {
+				t.Errorf("node %d, block 1: %v, want a certificate by the new key", n.peers.Self, err)
+			}
+		}
+		signed(c.nodes[1])
+		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+		defer cancel()
+		if c.nodes[0].Anchor(ctx); ctx.Err() != nil {
+			t.Error("the search for anchors goes on, want it to end with all of them")
+		}
+		c.killAll()
+		c.start(0)
+		signed(c.nodes[0])
 	})
 }

@@ -148,15 +148,16 @@ func (r *Reader) hasUnprovedValues(height uint64) bool {
 // anchor stores the certificate of an anchor, unless it is there. It takes no turn with the readers, whom its failures must not pause.
 func (r *Reader) anchor(ctx context.Context, height uint64) error {
 	s, present := r.conf.Store, r.conf.Keys.Present
-	if err := CheckRetained(s, height); err != nil {
+	spared := s.IsKept(height)
+	if err := CheckRetained(s, height); err != nil && !spared {
 		return err
 	}
 	name, retired := resignedName(present, height), r.conf.Keys.Of(height) != present
 	var err error
 	if retired {
 		_, err = s.Meta(name)
-	} else {
-		_, err = s.Certificate(height)
+	} else if _, err = s.Certificate(height); err != nil && spared {
+		_, err = s.Meta(name) // see [Reader.spared]
 	}
 	if err == nil {
 		return nil
@@ -168,7 +169,7 @@ func (r *Reader) anchor(ctx context.Context, height uint64) error {
 	switch {
 	case err != nil:
 		return err
-	case retired:
+	case retired || spared:
 		return s.SetMeta(name, c.Block)
 	}
 	return s.PutCertificates([]store.Certificate{{Height: height, Data: c.Encode()}})

@@ -21,12 +21,26 @@ func (r *Reader) Certificate(ctx context.Context, height uint64) (ledger.Certifi
 	}
 	c, err := ReadCertificate(r.conf.Store, height)
 	if errors.Is(err, ErrPruned) && r.conf.Store.IsKept(height) { // pruning has spared a block that had none
-		return r.onDemand.certifyOld(ctx, height)
+		return r.spared(ctx, height)
 	}
 	if !errors.Is(err, store.ErrNotFound) || errors.Is(err, ErrPruned) || height == 0 || height > r.conf.Store.Height() {
 		return c, notFound(err)
 	}
 	return r.onDemand.certify(ctx, height)
+}
+
+// spared returns the certificate of a block that pruning has spared without one. The block's segment is gone, so it is kept like
+// one by a later key.
+func (r *Reader) spared(ctx context.Context, height uint64) (ledger.Certificate, error) {
+	signature, _ := r.readResigned(r.conf.Keys.Present, height) // the peers can replace a damaged one
+	if beacon, _ := r.StoredBeacon(height); signature != nil && beacon != nil {
+		return ledger.Certificate{Block: signature, Beacon: beacon}, nil
+	}
+	c, err := r.onDemand.certifyOld(ctx, height)
+	if err == nil && signature == nil && HasRoom(r.conf.Store) {
+		_ = r.conf.Store.SetMeta(resignedName(r.conf.Keys.Present, height), c.Block) // a full disk still serves readers
+	}
+	return c, err
 }
 
 // maxPause limits the pause after too few peers have answered. They are not asked again for as long as they were

@@ -299,3 +299,26 @@ func TestProofsDoNotWaitForAbsentPeers(t *testing.T) {
 		}
 	})
 }
+
+// An empty block has no batch whose absence shows that it is pruned. No certificate could give it a value to prove.
+func TestAProofInAnEmptySparedBlockNeedsNoPeers(t *testing.T) {
+	h := newHistory(t)
+	h.last = ledger.BlockHeader{Version: ledger.BlockVersion, Era: 1, Epoch: 1}
+	empty := ledger.Block{Header: h.last}
+	empty.Header.Root = ledger.MerkleRoot(empty.Leaves())
+	h.last = empty.Header
+	h.must(h.store.Commit([]store.Block{{Height: 1, Record: empty.Encode()}}, nil))
+	h.grow(certifiedEvery, bft.Hash{})
+	p, err := NewPruner(PrunerConfig{
+		Store: h.store, Retain: Retention{Blocks: 1, Headers: 1}, Log: slog.New(slog.DiscardHandler), Unneeded: h.store.Height,
+	})
+	for i := 0; !h.store.IsKept(1) && err == nil && i < 10; i++ {
+		_, err = p.Prune(h.store.Height())
+	}
+	if h.must(err); !h.store.IsKept(1) {
+		t.Fatal("block 1 is not spared, want its neighbors pruned")
+	}
+	if _, _, err := h.reader().Prove(t.Context(), 1, 0); !errors.Is(err, ErrPruned) && !errors.Is(err, ErrNotFound) {
+		t.Errorf("a proof in block 1: %v, want %v or %v", err, ErrPruned, ErrNotFound)
+	}
+}

@@ -293,13 +293,13 @@ func (r *Reader) Prove(ctx context.Context, height, index uint64) (batch.Value, 
 	if err != nil {
 		return batch.Value{}, nil, r.prunedOr(height, err)
 	}
-	e, later, err := r.endorse(ctx, height)
-	if err != nil {
-		return batch.Value{}, nil, r.prunedOr(height, err)
-	}
 	digest, record, ok := recordAt(block, index)
 	if !ok {
 		return batch.Value{}, nil, fmt.Errorf("%w: block %d has %d values", ErrNotFound, height, block.Header.Values)
+	}
+	e, later, err := r.endorse(ctx, height)
+	if err != nil {
+		return batch.Value{}, nil, r.prunedOr(height, err)
 	}
 	r.proving <- struct{}{}
 	defer func() { <-r.proving }()
