@@ -91,7 +91,7 @@ func (e explainer) explain(err error) *httpio.Problem {
 		return read.Pruned(e.source, err, "the values of this block were").WithHint("ask a node that keeps more blocks")
 	case errors.Is(err, logstore.ErrUncertified):
 		return httpio.Problemf(http.StatusServiceUnavailable, "too few nodes respond to create a certificate for this block itself").WithCode(api.CodeUncertified).
-			WithHint("it requires the shares of f+1 nodes; a later block's certificate also proves this block")
+			WithHint("it requires the shares of f+1 nodes; a later block's certificate also proves this block, unless the headers between them are pruned")
 	case errors.Is(err, logstore.ErrNotFound):
 		return httpio.Problemf(http.StatusNotFound, "no such block")
 	}
