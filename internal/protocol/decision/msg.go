@@ -6,6 +6,8 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"golang.org/x/text/unicode/rangetable"
+
 	"abad/aba"
 	"abad/bft"
 	"abad/coin"
@@ -39,7 +41,11 @@ var (
 	ErrBadShare  = errors.New("decision: certificate share does not verify")
 )
 
-// CheckName returns [ErrName] unless the name is printable UTF-8 of 1 to [MaxName] bytes.
+// assigned has the characters that the protocol knows. Those of package unicode grow with Go's releases, and nodes
+// would disagree on which messages and records are valid.
+var assigned = rangetable.Assigned("15.0.0")
+
+// CheckName returns [ErrName] unless the name is UTF-8 of 1 to [MaxName] bytes, and printable in Unicode 15.0.
 func CheckName(name string) error {
 	if name == "" || len(name) > MaxName || !utf8.ValidString(name) {
 		return fmt.Errorf("%w, not %d bytes", ErrName, len(name))
@@ -47,6 +53,9 @@ func CheckName(name string) error {
 	for _, r := range name {
 		if !unicode.IsPrint(r) {
 			return fmt.Errorf("%w: %q", ErrName, name)
+		}
+		if !unicode.Is(assigned, r) {
+			return fmt.Errorf("%w: %q has %U, which is newer than Unicode 15.0", ErrName, name, r)
 		}
 	}
 	return nil
