@@ -4,12 +4,9 @@
 
 import { Buffer } from "node:buffer";
 import dns from "node:dns";
-import { readFileSync } from "node:fs";
 import http from "node:http";
 import https from "node:https";
-import process from "node:process";
 import tls from "node:tls";
-import "./src/webcrypto.js";
 import { atMost } from "./src/arguments.js";
 import { textOf } from "./src/text.js";
 import { Client as PortableClient } from "./abad-client.js";
@@ -44,16 +41,6 @@ function anchor(key) {
   return `-----BEGIN CERTIFICATE-----\n${certificate.toString("base64").replace(/.{1,64}/g, "$&\n")}-----END CERTIFICATE-----\n`;
 }
 
-/** Returns what Node.js trusts by default, which any list of ours would replace. */
-function defaultRoots() {
-  const { getCACertificates } = /** @type {{getCACertificates?: () => string[]}} */ (tls), extra = process.env.NODE_EXTRA_CA_CERTS;
-  try {
-    return getCACertificates?.() ?? [...tls.rootCertificates, ...(extra ? [readFileSync(extra, "utf8")] : [])];
-  } catch {
-    return tls.rootCertificates; // Node.js has warned of the file
-  }
-}
-
 /**
  * @param {{url: string, key?: string}} address
  * @param {string} [ca]
@@ -72,7 +59,8 @@ function connect({ url, key }, ca) {
   });
   const settings = {
     minVersion, keepAlive: true, timeout: idleTime, lookup, autoSelectFamily: true, autoSelectFamilyAttemptTimeout: connectTime,
-    ...(secure && (key || ca) && { secureContext: tls.createSecureContext({ minVersion, ca: [...defaultRoots(), ...(ca ? [ca] : []), ...(key ? [anchor(key)] : [])] }) }),
+    // A list of ours replaces what Node.js trusts by default.
+    ...(secure && (key || ca) && { secureContext: tls.createSecureContext({ minVersion, ca: [...tls.getCACertificates(), ...(ca ? [ca] : []), ...(key ? [anchor(key)] : [])] }) }),
     ...(secure && key && { ALPNProtocols: ["http/1.1", "abad-member"] }),
   };
   let agent = new Agent(settings);

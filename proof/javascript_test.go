@@ -134,8 +134,7 @@ func TestNpmInstallsThePackage(t *testing.T) {
 		t.Fatal(err)
 	}
 	v := readVectors(t)[0]
-	script := fmt.Sprintf(`delete globalThis.crypto; // as in a file under Node.js 18
-		const { sealValue, verifyValue } = await import("abad-proof");
+	script := fmt.Sprintf(`const { sealValue, verifyValue } = await import("abad-proof");
 		const key = %q, { id, value } = verifyValue(key, %s);
 		console.log(new TextDecoder().decode(value), sealValue(key, id, "").length)`, v.Key, v.Document)
 	for _, what := range []string{source, filepath.Join(source, run(source, "npm", "pack", "--silent"))} {

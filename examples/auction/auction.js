@@ -140,7 +140,7 @@ async function bid(lot, amount, send) {
   } catch (error) {
     if (!(error instanceof Refused)) throw error;
     const warning = error.message + ". The hosts have your bid all the same, and ";
-    if (codeOrReleasedText(error) !== "too_late") throw new Error(warning + "can read it when the lot is closed");
+    if (codeOrReleasedText(error) !== "too_late") throw new Error(warning + "can read it when the lot is closed", { cause: error });
     const { certificate } = await auction.signed(lot.id + "/" + lot.round), seen = await read(certificate, { user, envelope: command.envelope });
     throw seen === null ? error : new Error(warning + "can read it with the signature: " + seen);
   }

@@ -19,7 +19,9 @@ function skippedBefore(skip, record) {
   return skipped;
 }
 
-/** @param {ReturnType<typeof batch>} batch */
+/** @typedef {ReturnType<typeof batch>} Batch */
+
+/** @param {Batch} batch */
 function takenFrom(batch) {
   const count = countOf(batch, "index"), { skip } = batch;
   need(skip.length === 0 || skip.length === Math.ceil(count / 8), "index", "a batch's skip has the wrong size");

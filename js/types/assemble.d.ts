@@ -1,4 +1,8 @@
 // @ts-nocheck
+export type Checked = {
+    page: import("./topic.js").Page;
+    document: unknown;
+};
 /**
  * Returns the pages that prove a range of a topic to verifyTopic, or the whole topic. They have no value from outside the range.
  * @param {import("./range.js").Range | undefined} range
@@ -7,15 +11,8 @@
  * @returns {Promise<Record<string, unknown>[]>}
  * @throws {TypeError | import("./error.js").ProofError} the step is "complete" if the range has not ended
  */
-export function assemble(range: import("./range.js").Range | undefined, read: (query: {
+export declare function assemble(range: import("./range.js").Range | undefined, read: (query: {
     changes: boolean;
     from?: number;
     since?: Date;
 }, least: number) => AsyncIterable<Checked>): Promise<Record<string, unknown>[]>;
-/**
- * a page as a TopicChecker has returned it, and as the node has sent it
- */
-export type Checked = {
-    page: import("./topic.js").Page;
-    document: unknown;
-};

@@ -1,10 +1,11 @@
 // @ts-nocheck
+export declare const idSize = 16;
 /**
  * @param {{digest: Uint8Array, countSlice: Uint8Array}} batch
  * @param {import("./error.js").Step} step
  * @returns {number} how many records it has
  */
-export function countOf({ digest, countSlice }: {
+export declare function countOf({ digest, countSlice }: {
     digest: Uint8Array;
     countSlice: Uint8Array;
 }, step: import("./error.js").Step): number;
@@ -12,7 +13,7 @@ export function countOf({ digest, countSlice }: {
  * @param {{digest: Uint8Array, record: number, begin: number, countSlice: Uint8Array, endsSlice: Uint8Array, recordSlice: Uint8Array}} proof
  * @returns {Uint8Array} the id and the value
  */
-export function recordOf(proof: {
+export declare function recordOf(proof: {
     digest: Uint8Array;
     record: number;
     begin: number;
@@ -20,4 +21,3 @@ export function recordOf(proof: {
     endsSlice: Uint8Array;
     recordSlice: Uint8Array;
 }): Uint8Array;
-export const idSize: 16;

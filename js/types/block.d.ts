@@ -1,19 +1,7 @@
 // @ts-nocheck
-/**
- * @param {Uint8Array[]} leaves at least one
- * @returns {Uint8Array}
- */
-export function rootOf(leaves: Uint8Array[]): Uint8Array;
-/**
- * @param {Uint8Array} leaf
- * @param {number} place below leaves
- * @param {number} leaves
- * @param {Uint8Array[]} path
- * @returns {Uint8Array | null} the root to which the path leads, or null if it has the wrong length
- */
-export function climb(leaf: Uint8Array, place: number, leaves: number, path: Uint8Array[]): Uint8Array | null;
-export const maxLeaves: 4096;
-export const header: cbor.Type<{
+import * as cbor from "./cbor.js";
+export declare const maxLeaves = 4096;
+export declare const header: cbor.Type<{
     version: number;
     cluster: Uint8Array<ArrayBufferLike>;
     era: bigint;
@@ -29,15 +17,29 @@ export const header: cbor.Type<{
 } & {
     encoded: Uint8Array;
 }>;
-export function blockMessage(header: {
+/** @param {{encoded: Uint8Array}} header */
+export declare const blockMessage: (header: {
     encoded: Uint8Array;
-}): Uint8Array<ArrayBufferLike>;
-export function leafOf({ digest, skip }: {
+}) => Uint8Array<ArrayBufferLike>;
+/** @param {{digest: Uint8Array, skip: Uint8Array}} batch */
+export declare const leafOf: ({ digest, skip }: {
     digest: Uint8Array;
     skip: Uint8Array;
-}): Uint8Array<ArrayBufferLike>;
+}) => Uint8Array<ArrayBufferLike>;
 /** @type {(leaf: Uint8Array) => Uint8Array} */
-export const hashLeaf: (leaf: Uint8Array) => Uint8Array;
+export declare const hashLeaf: (leaf: Uint8Array) => Uint8Array;
 /** @type {(left: Uint8Array, right: Uint8Array) => Uint8Array} */
-export const hashPair: (left: Uint8Array, right: Uint8Array) => Uint8Array;
-import * as cbor from "./cbor.js";
+export declare const hashPair: (left: Uint8Array, right: Uint8Array) => Uint8Array;
+/**
+ * @param {Uint8Array[]} leaves at least one
+ * @returns {Uint8Array}
+ */
+export declare function rootOf(leaves: Uint8Array[]): Uint8Array;
+/**
+ * @param {Uint8Array} leaf
+ * @param {number} place below leaves
+ * @param {number} leaves
+ * @param {Uint8Array[]} path
+ * @returns {Uint8Array | null} the root to which the path leads, or null if it has the wrong length
+ */
+export declare function climb(leaf: Uint8Array, place: number, leaves: number, path: Uint8Array[]): Uint8Array | null;

@@ -1,14 +1,26 @@
 // @ts-nocheck
+export type Part = import("./bytes.js").Part;
+export type Policy = {
+    owner: string;
+    writers: string[];
+    anybody: boolean;
+};
+/** @param {Part[]} parts become strings of RFC 4251, section 5 */
+export declare const strings: (...parts: Part[]) => Uint8Array<ArrayBufferLike>;
+/** @param {Uint8Array} key */
+export declare const keyText: (key: Uint8Array) => string;
+/** The key of 32 zeros, which stands for none. */
+export declare const noKey: string;
 /**
  * @param {string} text "ssh-ed25519 AAAA...", without a comment
  * @returns {Uint8Array | null} null if it is anything else
  */
-export function parseKey(text: string): Uint8Array | null;
+export declare function parseKey(text: string): Uint8Array | null;
 /**
  * @param {unknown} given one key, as a .pub file or another form of pubfile.js has it
  * @throws {TypeError}
  */
-export function writerKey(given: unknown): {
+export declare function writerKey(given: unknown): {
     text: string;
     bytes: Uint8Array<ArrayBufferLike>;
 };
@@ -17,12 +29,18 @@ export function writerKey(given: unknown): {
  * @returns {string} what ssh-keygen -l prints for it
  * @throws {TypeError}
  */
-export function fingerprint(key: string | Uint8Array | ArrayBuffer, ...args: any[]): string;
+export declare function fingerprint(key: string | Uint8Array | ArrayBuffer): string;
+/** @param {string} name */
+export declare const isName: (name: string) => boolean;
+/** @param {Policy | null} policy */
+export declare const policyText: (policy: Policy | null) => string;
+/** @param {Policy} policy */
+export declare const isPolicy: ({ owner, writers, anybody }: Policy) => boolean;
 /**
  * @param {string} header with its empty line
  * @returns {{cluster: string, topic: string, change: boolean, ifCount: number | null} | null} null if it is malformed. The caller checks the name
  */
-export function parseHeader(header: string): {
+export declare function parseHeader(header: string): {
     cluster: string;
     topic: string;
     change: boolean;
@@ -33,22 +51,11 @@ export function parseHeader(header: string): {
  * @param {Uint8Array} writer
  * @returns {Uint8Array | null} the Ed25519 signature, or null unless this is exactly how ssh-keygen writes one by that key
  */
-export function parseArmor(armor: string, writer: Uint8Array): Uint8Array | null;
-export function writerSigned(writer: Uint8Array, message: Uint8Array, signature: Uint8Array): boolean;
-export function strings(...parts: Part[]): Uint8Array<ArrayBufferLike>;
-export function keyText(key: Uint8Array): string;
-/** The key of 32 zeros, which stands for none. */
-export const noKey: string;
-export function isName(name: string): boolean;
-export function policyText(policy: Policy | null): string;
-export function isPolicy({ owner, writers, anybody }: Policy): boolean;
-export function signedBytes(message: Uint8Array): Uint8Array<ArrayBufferLike>;
-export type Part = import("./bytes.js").Part;
+export declare function parseArmor(armor: string, writer: Uint8Array): Uint8Array | null;
+/** @param {Uint8Array} message */
+export declare const signedBytes: (message: Uint8Array) => Uint8Array<ArrayBufferLike>;
 /**
- * with keys like "ssh-ed25519 AAAA..."
+ * Is Ed25519 by ZIP 215. The library's verify hashes the points encoded anew, and refuses keys of small order.
+ * @type {(writer: Uint8Array, message: Uint8Array, signature: Uint8Array) => boolean}
  */
-export type Policy = {
-    owner: string;
-    writers: string[];
-    anybody: boolean;
-};
+export declare function writerSigned(writer: Uint8Array<ArrayBufferLike>, message: Uint8Array<ArrayBufferLike>, signature: Uint8Array<ArrayBufferLike>): boolean;

@@ -1,24 +1,9 @@
 // @ts-nocheck
-/**
- * Checks that a block is in the log, by the proof's own certificate or else by a later key's.
- * @param {import("./bls.js").Key} trusted
- * @param {string} named the key according to the document, or ""
- * @param {ReturnType<typeof header>} block
- * @param {Endorsement} own
- * @param {Endorsement | null} later
- * @throws {ProofError} that of own
- */
-export function checkBlock(trusted: import("./bls.js").Key, named: string, block: ReturnType<typeof header>, own: Endorsement, later: Endorsement | null): {
-    signed: number;
-    key: import("./bls.js").Key;
-    earlier: {
-        era: bigint;
-        key: import("./bls.js").Key;
-    }[];
-};
+import { header } from "./block.js";
+import * as cbor from "./cbor.js";
 /** The format of a proof with headers. */
-export const headersFormat: 4;
-export const headers: cbor.Type<({
+export declare const headersFormat = 4;
+export declare const headers: cbor.Type<({
     version: number;
     cluster: Uint8Array<ArrayBufferLike>;
     era: bigint;
@@ -34,7 +19,7 @@ export const headers: cbor.Type<({
 } & {
     encoded: Uint8Array;
 })[]>;
-export const endorsementMap: cbor.Type<{
+export declare const endorsementMap: cbor.Type<{
     headers: ({
         version: number;
         cluster: Uint8Array<ArrayBufferLike>;
@@ -79,5 +64,20 @@ export const endorsementMap: cbor.Type<{
     encoded: Uint8Array;
 }>;
 export type Endorsement = ReturnType<typeof endorsementMap>;
-import { header } from "./block.js";
-import * as cbor from "./cbor.js";
+/**
+ * Checks that a block is in the log, by the proof's own certificate or else by a later key's.
+ * @param {import("./bls.js").Key} trusted
+ * @param {string} named the key according to the document, or ""
+ * @param {ReturnType<typeof header>} block
+ * @param {Endorsement} own
+ * @param {Endorsement | null} later
+ * @throws {ProofError} that of own
+ */
+export declare function checkBlock(trusted: import("./bls.js").Key, named: string, block: ReturnType<typeof header>, own: Endorsement, later: Endorsement | null): {
+    key: import("./bls.js").Key;
+    earlier: {
+        era: bigint;
+        key: import("./bls.js").Key;
+    }[];
+    signed: number;
+};

@@ -1,5 +1,6 @@
 // @ts-nocheck
-export class Members {
+export declare class Members {
+    #private;
     /** @param {unknown} object as JSON.parse returns it */
     constructor(object: unknown);
     /** @param {string} name */
@@ -32,5 +33,4 @@ export class Members {
      * @param {number} [size] in bytes, if it is fixed
      */
     hex(name: string, size?: number): Uint8Array<ArrayBufferLike>;
-    #private;
 }

@@ -5,4 +5,4 @@
  * @returns {Uint8Array[]}
  * @throws {TypeError}
  */
-export function publicKeys(file: unknown): Uint8Array[];
+export declare function publicKeys(file: unknown): Uint8Array[];

@@ -1,6 +1,41 @@
 // @ts-nocheck
+export type Range = {
+    /**
+     * the number of its first entry
+     */
+    from?: number;
+    /**
+     * and of its last
+     */
+    to?: number;
+    /**
+     * it has the entries from this time
+     */
+    since?: Date | string | number;
+    /**
+     * up to, but excluding, this one
+     */
+    until?: Date | string | number;
+};
+export type Item = {
+    number: number;
+    time: number | Date;
+    change?: boolean;
+};
 /** A range in the units of records. 0 is no bound. */
-export class Bounds {
+export declare class Bounds {
+    #private;
+    from: number;
+    to: number;
+    since: number;
+    until: number;
+    /** @param {{from: number, to: number, since: number, until: number}} bounds */
+    constructor({ from, to, since, until }: {
+        from: number;
+        to: number;
+        since: number;
+        until: number;
+    });
     /**
      * Reads a caller's argument.
      * @param {Range} [range]
@@ -12,25 +47,14 @@ export class Bounds {
      * @param {unknown} document
      */
     static statedBy(document: unknown): Bounds;
-    /** @param {{from: number, to: number, since: number, until: number}} bounds */
-    constructor({ from, to, since, until }: {
-        from: number;
-        to: number;
-        since: number;
-        until: number;
-    });
-    from: number;
-    to: number;
-    since: number;
-    until: number;
     /** Whether it is the whole topic. */
     get none(): boolean;
     /** The bounds that are set, as a caller gives them. */
     get range(): {
-        until?: Date | undefined;
-        since?: Date | undefined;
-        to?: number | undefined;
         from?: number | undefined;
+        to?: number | undefined;
+        since?: Date | undefined;
+        until?: Date | undefined;
     };
     /** @param {Item} item */
     below({ number, time }: Item): boolean;
@@ -47,34 +71,4 @@ export class Bounds {
      * @param {import("./topic.js").Page} page
      */
     needEnded({ count, signed }: import("./topic.js").Page): void;
-    #private;
 }
-/**
- * begins with from or since, and ends with to or until. Any may be left out
- */
-export type Range = {
-    /**
-     * the number of its first entry
-     */
-    from?: number | undefined;
-    /**
-     * and of its last
-     */
-    to?: number | undefined;
-    /**
-     * it has the entries from this time
-     */
-    since?: string | number | Date | undefined;
-    /**
-     * up to, but excluding, this one
-     */
-    until?: string | number | Date | undefined;
-};
-/**
- * an entry, a change, or the record of one
- */
-export type Item = {
-    number: number;
-    time: number | Date;
-    change?: boolean;
-};

@@ -1,11 +1,18 @@
 // @ts-nocheck
+export type Statement = {
+    topic: string;
+    value: import("./bytes.js").Part;
+};
+/** @typedef {{topic: string, value: import("./bytes.js").Part}} Statement */
+/** @param {Statement} statement */
+export declare const attestedMessage: ({ topic, value }: Statement) => Uint8Array<ArrayBufferLike>;
 /**
  * @param {string} key the trusted one, in hexadecimal
  * @param {unknown} document parsed, or the text or bytes of its file
  * @returns {{name: string, value: boolean}}
  * @throws {import("./error.js").ProofError}
  */
-export function verifyDecision(key: string, document: unknown, ...args: any[]): {
+export declare function verifyDecision(key: string, document: unknown): {
     name: string;
     value: boolean;
 };
@@ -15,7 +22,7 @@ export function verifyDecision(key: string, document: unknown, ...args: any[]): 
  * @returns {{topic: string, value: Uint8Array}}
  * @throws {import("./error.js").ProofError}
  */
-export function verifyAttestation(key: string, document: unknown, ...args: any[]): {
+export declare function verifyAttestation(key: string, document: unknown): {
     topic: string;
     value: Uint8Array;
 };
@@ -25,12 +32,7 @@ export function verifyAttestation(key: string, document: unknown, ...args: any[]
  * @returns {{round: number, randomness: Uint8Array}}
  * @throws {import("./error.js").ProofError}
  */
-export function verifyBeacon(key: string, document: unknown, ...args: any[]): {
+export declare function verifyBeacon(key: string, document: unknown): {
     round: number;
     randomness: Uint8Array;
-};
-export function attestedMessage({ topic, value }: Statement): Uint8Array<ArrayBufferLike>;
-export type Statement = {
-    topic: string;
-    value: import("./bytes.js").Part;
 };

@@ -4,13 +4,15 @@
  * @param {unknown} given
  * @returns {Uint8Array | null} null unless it is a Uint8Array or an ArrayBuffer
  */
-export function asBytes(given: unknown): Uint8Array | null;
+export declare function asBytes(given: unknown): Uint8Array | null;
 /**
  * @param {unknown} file its text or bytes
  * @param {string} name for errors
  * @returns {string} without a byte order mark
  * @throws {TypeError}
  */
-export function textOf(file: unknown, name: string): string;
-export function decodeText(bytes: Uint8Array): string;
-export function hasPrivateKey(text: string): boolean;
+export declare function textOf(file: unknown, name: string): string;
+/** @param {Uint8Array} bytes of a file, as editors and PowerShell save it */
+export declare const decodeText: (bytes: Uint8Array) => string;
+/** @param {string} text */
+export declare const hasPrivateKey: (text: string) => boolean;

@@ -1,5 +1,7 @@
 // @ts-nocheck
-export const proofMap: cbor.Type<{
+import * as cbor from "./cbor.js";
+import { decodePage } from "./page.js";
+export declare const proofMap: cbor.Type<{
     head: {
         header: {
             version: number;
@@ -51,52 +53,23 @@ export const proofMap: cbor.Type<{
 } & {
     encoded: Uint8Array;
 }>;
-/**
- * Checks the pages that answer a query, one after the other.
- *
- * Without a key it checks that each writer has signed its entry for this topic, and that the numbers fit. A node can then still hide,
- * repeat or reorder entries, add those of keys that were not allowed, and make up pruned ones. With a key, each page must prove that it does not.
- */
-export class TopicChecker {
-    /**
-     * @param {string | null} key the trusted one, in hexadecimal
-     * @param {Query} query
-     * @throws {TypeError}
-     */
-    constructor(key: string | null, query: Query, ...args: any[]);
-    /** @type {Query} what the next page must answer */
-    query: Query;
-    /** How long the list is known to be. No later page may be of a shorter one. */
-    count: number;
-    /**
-     * Checks the next page, and advances the query. If that fails, the checker is unchanged.
-     * @param {unknown} document
-     * @returns {Page}
-     * @throws {ProofError}
-     */
-    check(document: unknown): Page;
-    #private;
-}
 export type Policy = import("./entry.js").Policy;
 export type Claimed = import("./page.js").Claimed;
 export type ClaimedPage = ReturnType<typeof decodePage>;
-/**
- * the parameters of GET /v1/topics/NAME. At most one of offset, from, since and last may be set
- */
 export type Query = {
     topic: string;
     /**
      * only the entries of this key
      */
-    writer?: string | undefined;
+    writer?: string;
     /**
      * the versions of the policy, in place of the entries
      */
-    changes?: boolean | undefined;
-    offset?: number | undefined;
-    from?: number | undefined;
-    since?: string | Date | undefined;
-    last?: number | undefined;
+    changes?: boolean;
+    offset?: number;
+    from?: number;
+    since?: Date | string;
+    last?: number;
 };
 export type Entry = {
     number: number;
@@ -164,5 +137,29 @@ export type Page = {
         key: string;
     } | null;
 };
-import * as cbor from "./cbor.js";
-import { decodePage } from "./page.js";
+/**
+ * Checks the pages that answer a query, one after the other.
+ *
+ * Without a key it checks that each writer has signed its entry for this topic, and that the numbers fit. A node can then still hide,
+ * repeat or reorder entries, add those of keys that were not allowed, and make up pruned ones. With a key, each page must prove that it does not.
+ */
+export declare class TopicChecker {
+    #private;
+    /** @type {Query} what the next page must answer */
+    query: Query;
+    /** How long the list is known to be. No later page may be of a shorter one. */
+    count: number;
+    /**
+     * @param {string | null} key the trusted one, in hexadecimal
+     * @param {Query} query
+     * @throws {TypeError}
+     */
+    constructor(key: string | null, query: Query);
+    /**
+     * Checks the next page, and advances the query. If that fails, the checker is unchanged.
+     * @param {unknown} document
+     * @returns {Page}
+     * @throws {ProofError}
+     */
+    check(document: unknown): Page;
+}

@@ -1,52 +1,5 @@
 // @ts-nocheck
-/**
- * Checks that a value is in the log.
- * @param {string} key the trusted one, in hexadecimal
- * @param {unknown} document parsed, or the text or bytes of its file
- * @returns {Proved}
- * @throws {ProofError}
- */
-export function verifyValue(key: string, document: unknown, ...args: any[]): Proved;
-/**
- * Checks that a sealed value is in the log, and opens it with the document's "opening".
- * @param {string} key the trusted one, in hexadecimal
- * @param {unknown} document parsed, or the text or bytes of its file
- * @returns {Proved & {text: Uint8Array | null}} no text if it is sealed to another key: the trusted one may be too new
- * @throws {ProofError}
- */
-export function verifyText(key: string, document: unknown, ...args: any[]): Proved & {
-    text: Uint8Array | null;
-};
-export type Proof = ReturnType<typeof proofMap>;
-export type Proved = {
-    block: number;
-    /**
-     * only the node's word, unless indexProved
-     */
-    index: number;
-    indexProved: boolean;
-    /**
-     * in hexadecimal
-     */
-    id: string;
-    value: Uint8Array;
-    /**
-     * of the block
-     */
-    time: Date;
-    /**
-     * of the block, in hexadecimal
-     */
-    hash: string;
-    /**
-     * that has signed: the trusted one, or a later one that follows from it
-     */
-    key: string;
-    /**
-     * the block that it has signed: this one, or a later one that leads back to it by hashes
-     */
-    signed: number;
-};
+import * as cbor from "./cbor.js";
 declare const proofMap: cbor.Type<{
     header: {
         version: number;
@@ -118,5 +71,52 @@ declare const proofMap: cbor.Type<{
 } & {
     encoded: Uint8Array;
 }>;
-import * as cbor from "./cbor.js";
+export type Proof = ReturnType<typeof proofMap>;
+export type Proved = {
+    block: number;
+    /**
+     * only the node's word, unless indexProved
+     */
+    index: number;
+    indexProved: boolean;
+    /**
+     * in hexadecimal
+     */
+    id: string;
+    value: Uint8Array;
+    /**
+     * of the block
+     */
+    time: Date;
+    /**
+     * of the block, in hexadecimal
+     */
+    hash: string;
+    /**
+     * that has signed: the trusted one, or a later one that follows from it
+     */
+    key: string;
+    /**
+     * the block that it has signed: this one, or a later one that leads back to it by hashes
+     */
+    signed: number;
+};
+/**
+ * Checks that a value is in the log.
+ * @param {string} key the trusted one, in hexadecimal
+ * @param {unknown} document parsed, or the text or bytes of its file
+ * @returns {Proved}
+ * @throws {ProofError}
+ */
+export declare function verifyValue(key: string, document: unknown): Proved;
+/**
+ * Checks that a sealed value is in the log, and opens it with the document's "opening".
+ * @param {string} key the trusted one, in hexadecimal
+ * @param {unknown} document parsed, or the text or bytes of its file
+ * @returns {Proved & {text: Uint8Array | null}} no text if it is sealed to another key: the trusted one may be too new
+ * @throws {ProofError}
+ */
+export declare function verifyText(key: string, document: unknown): Proved & {
+    text: Uint8Array | null;
+};
 export {};

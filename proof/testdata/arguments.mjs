@@ -26,3 +26,8 @@ assert.throws(() => checker.verifyTopic(key, pages, { since: 0 }), { step: "comp
 for (const query of [{ start: 2 }, { from: "2" }, { last: 0 }, { changes: "false" }, { from: 2, last: 1 }]) {
   assert.throws(() => new checker.TopicChecker(key, { topic: "audit", ...query }), TypeError, JSON.stringify(query));
 }
+
+// Releases export these objects of @noble/curves, whose version 2 lacks the methods.
+for (const method of [checker.bls12_381.verifyShortSignature, checker.bls12_381.G1.ProjectivePoint, checker.ristretto255.Point.BASE.toRawBytes]) {
+  assert.equal(typeof method, "function");
+}

@@ -54,6 +54,7 @@ export function parseCluster(file) {
     toml = parse(text);
   } catch (error) {
     // Only the first line: the others quote the file, which may be a secret one by mistake.
+    // eslint-disable-next-line preserve-caught-error -- a cause would have them too
     throw new TypeError(`cluster is not the text of a cluster.toml: ${/** @type {Error} */ (error).message.split("\n")[0]}`);
   }
   const /** @type {any[]} */ nodes = Array.isArray(toml.node) ? toml.node : [];

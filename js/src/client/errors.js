@@ -105,7 +105,9 @@ export function redirected(status, location) {
 
 /**
  * Reports whether the node itself has answered with this status.
- * @type {(error: unknown, status: number) => error is Failure}
+ * @param {unknown} error
+ * @param {number} status
+ * @returns {error is Failure}
  */
 export const hasStatus = (error, status) => error instanceof Failure && error.status === status && error.code !== "proxy";
 

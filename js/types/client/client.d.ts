@@ -1,19 +1,56 @@
 // @ts-nocheck
-export class Client {
+import { Topic } from "./topic.js";
+export type Node = import("./nodes.js").Node;
+export type Call = import("./http.js").Call;
+export type Position = import("./log.js").Position;
+export type Receipt = {
+    block: number;
+    index: number;
+    id: string;
+};
+export type Read = {
+    fresh?: boolean;
+    signal?: AbortSignal;
+};
+export type Options = {
+    /**
+     * the text of cluster.toml, which has the addresses and all keys
+     */
+    cluster?: string | Uint8Array | ArrayBuffer;
+    /**
+     * in place of its addresses
+     */
+    urls?: string[];
+    /**
+     * the cluster's public key in hexadecimal or in another cluster.toml, in place of its key
+     */
+    key?: string | Uint8Array;
+    token?: string;
+    /**
+     * milliseconds for one call, or one page of an iterator; 60,000 by default
+     */
+    timeout?: number;
+    /**
+     * further certificates to trust, in PEM; only in Node.js
+     */
+    ca?: string | Uint8Array;
+};
+export declare class Client {
+    #private;
+    /** The cluster's public key, if it was given. */
+    key: string | undefined;
     /**
      * @param {Options} options
      * @param {import("./http.js").Connect} [connect]
      * @throws {TypeError}
      */
-    constructor(options: Options, connect?: import("./http.js").Connect, ...args: any[]);
-    /** The cluster's public key, if it was given. */
-    key: string | undefined;
+    constructor(options: Options, connect?: import("./http.js").Connect);
     /**
      * Returns the status of one node, as GET /v1/status has it.
      * @param {Read} [options]
      * @returns {Promise<{cluster: string, height: number, ready: boolean} & Record<string, any>>}
      */
-    status(options?: Read, ...args: any[]): Promise<{
+    status(options?: Read): Promise<{
         cluster: string;
         height: number;
         ready: boolean;
@@ -24,7 +61,7 @@ export class Client {
      */
     newId(options?: {
         signal?: AbortSignal;
-    }, ...args: any[]): Promise<string>;
+    }): Promise<string>;
     /**
      * Puts a value into the log once, and waits until it is there.
      * @param {string | Uint8Array | ArrayBuffer} value
@@ -35,7 +72,7 @@ export class Client {
     submit(value: string | Uint8Array | ArrayBuffer, options?: {
         id?: string;
         signal?: AbortSignal;
-    }, ...args: any[]): Promise<Receipt>;
+    }): Promise<Receipt>;
     /**
      * Returns the first value with an id or the one at a position, or null. With a key it is proved.
      * @param {string | Position | {position: string}} what
@@ -44,7 +81,7 @@ export class Client {
      */
     get(what: string | Position | {
         position: string;
-    }, options?: Read, ...args: any[]): Promise<(Receipt & {
+    }, options?: Read): Promise<(Receipt & {
         value: Uint8Array;
     } & Partial<import("../value.js").Proved>) | null>;
     /**
@@ -55,7 +92,7 @@ export class Client {
      */
     prove(what: string | Position | {
         position: string;
-    }, options?: Read, ...args: any[]): Promise<unknown>;
+    }, options?: Read): Promise<unknown>;
     /**
      * Iterates over the log. With follow it waits for new values, and reconnects without a gap or a repeat.
      * @param {Read & {from?: Position | string | number, follow?: boolean}} [options]
@@ -63,53 +100,13 @@ export class Client {
     log(options?: Read & {
         from?: Position | string | number;
         follow?: boolean;
-    }, ...args: any[]): AsyncGenerator<import("./log.js").LogEntry, void, any>;
+    }): AsyncGenerator<import("./log.js").LogEntry, void, any>;
     /** @param {string} name */
-    topic(name: string, ...args: any[]): Topic;
+    topic(name: string): Topic;
     /**
      * Iterates over the topics whose names begin with a prefix, in the order of their names. Each page is the word of one node.
      * @param {string} [prefix]
      * @param {Read} [options]
      */
-    topics(prefix?: string, options?: Read, ...args: any[]): AsyncGenerator<import("./names.js").Listed, void, any>;
-    #private;
+    topics(prefix?: string, options?: Read): AsyncGenerator<import("./names.js").Listed, void, any>;
 }
-export type Node = import("./nodes.js").Node;
-export type Call = import("./http.js").Call;
-export type Position = import("./log.js").Position;
-export type Receipt = {
-    block: number;
-    index: number;
-    id: string;
-};
-/**
- * with fresh it is linearizable
- */
-export type Read = {
-    fresh?: boolean;
-    signal?: AbortSignal;
-};
-export type Options = {
-    /**
-     * the text of cluster.toml, which has the addresses and all keys
-     */
-    cluster?: string | ArrayBuffer | Uint8Array<ArrayBufferLike> | undefined;
-    /**
-     * in place of its addresses
-     */
-    urls?: string[] | undefined;
-    /**
-     * the cluster's public key in hexadecimal or in another cluster.toml, in place of its key
-     */
-    key?: string | Uint8Array<ArrayBufferLike> | undefined;
-    token?: string | undefined;
-    /**
-     * milliseconds for one call, or one page of an iterator; 60,000 by default
-     */
-    timeout?: number | undefined;
-    /**
-     * further certificates to trust, in PEM; only in Node.js
-     */
-    ca?: string | Uint8Array<ArrayBufferLike> | undefined;
-};
-import { Topic } from "./topic.js";

@@ -1,18 +1,13 @@
 // @ts-nocheck
-/**
- * Is the failure for an answer that no node has written. That is not repeated, since it can quote the request.
- * @param {number} status
- * @param {number} [retryAt]
- */
-export function byProxy(status: number, retryAt?: number): Failure;
-/**
- * Following a redirect would hand values and the token to an address that the caller has not named.
- * @param {number} status
- * @param {string} location of which only the origin is repeated, since the rest can have secrets
- */
-export function redirected(status: number, location: string): Failure;
 /** Refused says that a write is not in the log and will not be, or that the nodes refuse a read. */
-export class Refused extends Error {
+export declare class Refused extends Error {
+    /** That of HTTP, or 0 if no node was reached. */
+    status: number;
+    /** One of docs/api.md, or else "unreachable", "proxy" or "other_log". */
+    code: string;
+    /** With the code "pruned": the block with which the log continues. */
+    first: number | undefined;
+    name: string;
     /**
      * @param {string} message
      * @param {{status: number, code: string, first?: number}} reason
@@ -22,15 +17,17 @@ export class Refused extends Error {
         code: string;
         first?: number;
     });
-    /** That of HTTP, or 0 if no node was reached. */
-    status: number;
-    /** One of docs/api.md, or else "unreachable", "proxy" or "other_log". */
-    code: string;
-    /** With the code "pruned": the block with which the log continues. */
-    first: number | undefined;
 }
 /** Unknown says that a write may be in the log. Repeat it with this id to find out. */
-export class Unknown extends Error {
+export declare class Unknown extends Error {
+    id: string;
+    /** That of the nodes' error, or 0 if they have reported none. */
+    status: number;
+    /** One of docs/api.md, "proxy", or empty. */
+    code: string;
+    name: string;
+    /** @type {number | undefined} For a change of policy: the version that it replaces, which a repeat must name. */
+    ifVersion: number | undefined;
     /**
      * @param {string} id
      * @param {string} reason
@@ -40,19 +37,22 @@ export class Unknown extends Error {
         status?: number;
         code?: string;
     });
-    /** @type {number | undefined} For a change of policy: the version that it replaces, which a repeat must name. */
-    ifVersion: number | undefined;
-    id: string;
-    /** That of the nodes' error, or 0 if they have reported none. */
-    status: number;
-    /** One of docs/api.md, "proxy", or empty. */
-    code: string;
 }
 /** Unavailable says that a read has got no usable answer. */
-export class Unavailable extends Error {
+export declare class Unavailable extends Error {
+    name: string;
 }
 /** Failure is that of one request to one node. Callers never see it. */
-export class Failure extends Error {
+export declare class Failure extends Error {
+    status: number;
+    code: string;
+    first: number | undefined;
+    /** By performance.now. */
+    retryAt: number;
+    /** The same node may answer later. */
+    passing: boolean;
+    /** The request has not left this machine. */
+    unsent: boolean;
     /**
      * @param {string} message
      * @param {{status?: number, code?: string, first?: number, retryAt?: number, passing?: boolean, unsent?: boolean}} [details]
@@ -65,22 +65,32 @@ export class Failure extends Error {
         passing?: boolean;
         unsent?: boolean;
     });
-    status: number;
-    code: string;
-    first: number | undefined;
-    /** By performance.now. */
-    retryAt: number;
-    /** The same node may answer later. */
-    passing: boolean;
-    /** The request has not left this machine. */
-    unsent: boolean;
     /** The node says that it has done nothing. */
     get refusal(): boolean;
 }
-export function malformed(what: string): Failure;
+/** @param {string} what */
+export declare const malformed: (what: string) => Failure;
+/**
+ * Is the failure for an answer that no node has written. That is not repeated, since it can quote the request.
+ * @param {number} status
+ * @param {number} [retryAt]
+ */
+export declare function byProxy(status: number, retryAt?: number): Failure;
+/**
+ * Following a redirect would hand values and the token to an address that the caller has not named.
+ * @param {number} status
+ * @param {string} location of which only the origin is repeated, since the rest can have secrets
+ */
+export declare function redirected(status: number, location: string): Failure;
 /**
  * Reports whether the node itself has answered with this status.
- * @type {(error: unknown, status: number) => error is Failure}
+ * @param {unknown} error
+ * @param {number} status
+ * @returns {error is Failure}
  */
-export const hasStatus: (error: unknown, status: number) => error is Failure;
-export function isDenial(error: unknown): boolean;
+export declare const hasStatus: (error: unknown, status: number) => error is Failure;
+/**
+ * Reports whether a node denies having something, and does not just lack the route or a certificate.
+ * @param {unknown} error
+ */
+export declare const isDenial: (error: unknown) => boolean;

@@ -1,5 +1,13 @@
 // @ts-nocheck
-export function statusesOf(heard: Node[]): {
+export type Node = import("./nodes.js").Node;
+export type Status = import("./nodes.js").Status;
+export type Call = import("./http.js").Call;
+export type Block = {
+    era: number;
+    height: number;
+};
+/** @param {Node[]} heard */
+export declare const statusesOf: (heard: Node[]) => {
     cluster: string;
     size: number;
     ready: boolean;
@@ -13,7 +21,8 @@ export function statusesOf(heard: Node[]): {
     provable: number;
 }[];
 /** Floor is what one client knows of how far the topics have come. */
-export class Floor {
+export declare class Floor {
+    #private;
     /** @param {import("./nodes.js").Nodes} nodes */
     constructor(nodes: import("./nodes.js").Nodes);
     /** @param {Block} block of a verified page */
@@ -47,12 +56,4 @@ export class Floor {
      * @param {Block} block
      */
     checkEra(statuses: Status[], block: Block): void;
-    #private;
 }
-export type Node = import("./nodes.js").Node;
-export type Status = import("./nodes.js").Status;
-export type Call = import("./http.js").Call;
-export type Block = {
-    era: number;
-    height: number;
-};

@@ -1,29 +1,54 @@
 // @ts-nocheck
-/**
- * Reads a document that is no proof.
- * @template T
- * @param {unknown} document
- * @param {(members: Members) => T} decode
- */
-export function decoded<T>(document: unknown, decode: (members: Members) => T): T;
-/**
- * @param {unknown} value
- * @returns {Uint8Array} a copy, which the caller cannot change between attempts
- */
-export function bytesOf(value: unknown): Uint8Array;
-export function now(): number;
+import { Members } from "../members.js";
+import { Failure } from "./errors.js";
+export type Address = {
+    url: string;
+    key?: string;
+};
+export type Request = {
+    headers: Record<string, string>;
+    body?: Uint8Array;
+    signal: AbortSignal;
+};
+export type Response = {
+    status: number;
+    header: (name: string) => string;
+    read: () => Promise<Uint8Array | undefined>;
+};
+export type Link = {
+    /**
+     * follows no redirect. Its error has `unsent` if nothing was
+     * written, `untrusted` if the reason is a certificate, and `lasting` if another attempt would fail too
+     */
+    send: (path: string, request: Request) => Promise<Response>;
+    /**
+     * prefers another IP address of the name from now on
+     */
+    leave?: () => void;
+    /**
+     * reports whether the name may have another IP address
+     */
+    hasChoice?: () => boolean;
+    /**
+     * asks whether a request may wait at the node. It returns what to call afterward, or null
+     */
+    hold?: () => Promise<(() => void) | null>;
+};
+export type Connect = (address: Address) => Link;
+export declare const now: () => number;
 /** @type {Connect} */
-export const connectByFetch: Connect;
+export declare const connectByFetch: Connect;
 /** Call is the time that one call of the user has, and its signal. */
-export class Call {
+export declare class Call {
+    #private;
+    began: number;
+    deadline: number;
+    signal: AbortSignal | undefined;
     /**
      * @param {number} ms
      * @param {AbortSignal} [signal]
      */
     constructor(ms: number, signal?: AbortSignal);
-    began: number;
-    deadline: number;
-    signal: AbortSignal | undefined;
     get left(): number;
     /** @param {number} ms */
     within(ms: number): Call;
@@ -38,10 +63,10 @@ export class Call {
     wait<T>(ms: number, promise?: Promise<T>): Promise<{
         value: T;
     } | void>;
-    #private;
 }
 /** Exchange is a request and its answer. Only time spent waiting for the node counts against its patience. */
-export class Exchange {
+export declare class Exchange {
+    #private;
     /**
      * @param {Call} call
      * @param {number} patience in milliseconds; bytes that arrive restore it
@@ -77,47 +102,16 @@ export class Exchange {
         data: unknown;
     }>;
     close(): void;
-    #private;
 }
 /**
- * key is the member's, in hexadecimal
+ * Reads a document that is no proof.
+ * @template T
+ * @param {unknown} document
+ * @param {(members: Members) => T} decode
  */
-export type Address = {
-    url: string;
-    key?: string;
-};
+export declare function decoded<T>(document: unknown, decode: (members: Members) => T): T;
 /**
- * a POST if it has a body
+ * @param {unknown} value
+ * @returns {Uint8Array} a copy, which the caller cannot change between attempts
  */
-export type Request = {
-    headers: Record<string, string>;
-    body?: Uint8Array;
-    signal: AbortSignal;
-};
-export type Response = {
-    status: number;
-    header: (name: string) => string;
-    read: () => Promise<Uint8Array | undefined>;
-};
-export type Link = {
-    /**
-     * follows no redirect. Its error has `unsent` if nothing was
-     * written, `untrusted` if the reason is a certificate, and `lasting` if another attempt would fail too
-     */
-    send: (path: string, request: Request) => Promise<Response>;
-    /**
-     * prefers another IP address of the name from now on
-     */
-    leave?: (() => void) | undefined;
-    /**
-     * reports whether the name may have another IP address
-     */
-    hasChoice?: (() => boolean) | undefined;
-    /**
-     * asks whether a request may wait at the node. It returns what to call afterward, or null
-     */
-    hold?: (() => Promise<(() => void) | null>) | undefined;
-};
-export type Connect = (address: Address) => Link;
-import { Members } from "../members.js";
-import { Failure } from "./errors.js";
+export declare function bytesOf(value: unknown): Uint8Array;

@@ -1,16 +1,82 @@
 // @ts-nocheck
+import { ProofError } from "../error.js";
+import { Members } from "../members.js";
+import { Failure } from "./errors.js";
+import { Call, Exchange } from "./http.js";
+/** Milliseconds for one node while there are others: more than a block takes under load. */
+export declare const turn = 5000;
+/** Blocks by which nodes can differ that are not behind. */
+export declare const heightSlack = 32;
+/** @param {Members} m */
+declare const decodeStatus: (m: Members) => {
+    cluster: string;
+    size: number;
+    ready: boolean;
+    height: number;
+    behind: number;
+    rules: number;
+    idTime: number;
+    maxValue: number;
+    era: number;
+    ended: number[];
+    provable: number;
+};
+export type Status = ReturnType<typeof decodeStatus>;
+export type Node = {
+    url: string;
+    link: import("./http.js").Link;
+    /**
+     * the last one
+     */
+    status?: Status;
+    follower?: boolean;
+    /**
+     * of the last request for it
+     */
+    failure?: Failure;
+    /**
+     * when that request ended
+     */
+    came: number;
+    asking?: Promise<void>;
+    /**
+     * its time at its last answer, in Unix milliseconds
+     */
+    clock?: number;
+    /**
+     * its key follows from the caller's
+     */
+    hasKey?: boolean;
+    /**
+     * a request is under way whose answer nobody needs
+     */
+    straggling?: boolean;
+};
+export type Failures = Map<Node, Failure | ProofError>;
+export type Payload = {
+    size: number;
+    entry?: boolean;
+};
 /**
  * @template T
  * @param {T[]} items
  * @param {(item: T) => unknown} nameOf
  * @returns {T[][]} those that are alike, the largest group first
  */
-export function groups<T>(items: T[], nameOf: (item: T) => unknown): T[][];
-/** Milliseconds for one node while there are others: more than a block takes under load. */
-export const turn: 5000;
-/** Blocks by which nodes can differ that are not behind. */
-export const heightSlack: 32;
-export class Nodes {
+export declare function groups<T>(items: T[], nameOf: (item: T) => unknown): T[][];
+export declare class Nodes {
+    #private;
+    /** The cluster's, from the caller or from f+1 nodes. */
+    id: string | undefined;
+    key: string | undefined;
+    timeout: number;
+    several: boolean;
+    /** How many of these addresses can be faulty. A client with one trusts it. */
+    liars: number;
+    /** How many can be waited for. */
+    most: number;
+    /** @type {Node[]} */
+    all: Node[];
     /**
      * @param {import("./http.js").Address[]} addresses
      * @param {import("./http.js").Connect} connect
@@ -23,17 +89,6 @@ export class Nodes {
         token?: string;
         timeout: number;
     });
-    /** @type {Node[]} */
-    all: Node[];
-    /** The cluster's, from the caller or from f+1 nodes. */
-    id: string | undefined;
-    key: string | undefined;
-    timeout: number;
-    several: boolean;
-    /** How many of these addresses can be faulty. A client with one trusts it. */
-    liars: number;
-    /** How many can be waited for. */
-    most: number;
     /** Among so many nodes one is correct: f+1 of the cluster, which can have more than the client knows. */
     get needed(): number;
     /** @param {{signal?: AbortSignal, follow?: boolean}} options */
@@ -101,10 +156,10 @@ export class Nodes {
      * @returns {Promise<T>}
      */
     tour<T>(call: Call, ask: (node: Node, heard: Node[]) => Promise<T>, { verdict, surveyed, heard: given, fallback }?: {
-        verdict?: ((failures: Failures) => unknown) | undefined;
-        surveyed?: boolean | undefined;
-        heard?: Node[] | undefined;
-        fallback?: (() => T | undefined) | undefined;
+        verdict?: (failures: Failures) => unknown;
+        surveyed?: boolean;
+        heard?: Node[];
+        fallback?: () => T | undefined;
     }): Promise<T>;
     /**
      * Is a tour for a write. A faulty node that has seen it can log it, whatever all nodes answer. So with several it is refused only if none has seen
@@ -145,79 +200,5 @@ export class Nodes {
      * @param {Call} call
      */
     confirmedKey(call: Call): Promise<string>;
-    #private;
 }
-/**
- * ended has the last height of each earlier era
- */
-export type Status = ReturnType<typeof decodeStatus>;
-export type Node = {
-    url: string;
-    link: import("./http.js").Link;
-    /**
-     * the last one
-     */
-    status?: {
-        cluster: string;
-        size: number;
-        ready: boolean;
-        height: number;
-        behind: number;
-        rules: number;
-        idTime: number;
-        maxValue: number;
-        era: number;
-        ended: number[];
-        provable: number;
-    } | undefined;
-    follower?: boolean | undefined;
-    /**
-     * of the last request for it
-     */
-    failure?: Failure | undefined;
-    /**
-     * when that request ended
-     */
-    came: number;
-    asking?: Promise<void> | undefined;
-    /**
-     * its time at its last answer, in Unix milliseconds
-     */
-    clock?: number | undefined;
-    /**
-     * its key follows from the caller's
-     */
-    hasKey?: boolean | undefined;
-    /**
-     * a request is under way whose answer nobody needs
-     */
-    straggling?: boolean | undefined;
-};
-export type Failures = Map<Node, Failure | ProofError>;
-/**
- * what a write would add to the log
- */
-export type Payload = {
-    size: number;
-    entry?: boolean;
-};
-import { Call } from "./http.js";
-import { Exchange } from "./http.js";
-/** @param {Members} m */
-declare function decodeStatus(m: Members): {
-    cluster: string;
-    size: number;
-    ready: boolean;
-    height: number;
-    behind: number;
-    rules: number;
-    idTime: number;
-    maxValue: number;
-    era: number;
-    ended: number[];
-    provable: number;
-};
-import { Failure } from "./errors.js";
-import { ProofError } from "../error.js";
-import { Members } from "../members.js";
 export {};

@@ -1,12 +1,33 @@
 // @ts-nocheck
-export class Topic {
+export type Node = import("./nodes.js").Node;
+export type Call = import("./http.js").Call;
+export type Read = import("./client.js").Read;
+export type Query = import("../topic.js").Query;
+export type Entry = import("../topic.js").Entry;
+export type Policy = import("../entry.js").Policy;
+export type Writer = import("./signer.js").Writer;
+export type OpenSigner = import("./signer.js").OpenSigner;
+export type Keys = string | Uint8Array | ArrayBuffer;
+export type Write = {
+    id?: string;
+    signal?: AbortSignal;
+};
+export type Time = Date | string | number;
+export type Range = {
+    from?: number;
+    to?: number;
+    since?: Time;
+    until?: Time;
+};
+export declare class Topic {
+    #private;
+    name: string;
     /**
      * @param {import("./nodes.js").Nodes} nodes
      * @param {import("./floor.js").Floor} floor
      * @param {string} name
      */
     constructor(nodes: import("./nodes.js").Nodes, floor: import("./floor.js").Floor, name: string);
-    name: string;
     /**
      * Signs an entry, and waits until it counts.
      * @param {string | Uint8Array | ArrayBuffer} value
@@ -16,7 +37,7 @@ export class Topic {
      */
     append(value: string | Uint8Array | ArrayBuffer, signer: Writer, options?: Write & {
         ifCount?: number;
-    }, ...args: any[]): Promise<{
+    }): Promise<{
         topic: string;
         digest: string;
         outcome: string;
@@ -36,7 +57,7 @@ export class Topic {
     setWriters(writers: Keys[] | Keys | "anybody", signer: Writer, options?: Write & {
         owner?: Keys;
         ifVersion?: number;
-    }, ...args: any[]): Promise<{
+    }): Promise<{
         topic: string;
         digest: string;
         outcome: string;
@@ -55,7 +76,7 @@ export class Topic {
      */
     transfer(owner: Keys, signer: Writer, options?: Write & {
         ifVersion?: number;
-    }, ...args: any[]): Promise<{
+    }): Promise<{
         topic: string;
         digest: string;
         outcome: string;
@@ -76,59 +97,26 @@ export class Topic {
         writer?: Keys;
         changes?: boolean;
         follow?: boolean;
-    }, ...args: any[]): AsyncGenerator<Entry, void>;
+    }): AsyncGenerator<Entry, void>;
     /**
      * Returns the last entry, or null if there is none. If it is pruned, reading its value throws Refused.
      * @param {Read} [options]
      */
-    last(options?: Read, ...args: any[]): Promise<import("../topic.js").Entry | null>;
+    last(options?: Read): Promise<import("../topic.js").Entry | null>;
     /**
      * Returns who may write, or null if the topic does not exist.
      * @param {Read} [options]
      */
-    policy(options?: Read, ...args: any[]): Promise<{
-        version: number;
+    policy(options?: Read): Promise<{
         owner: string;
         writers: string[];
         anybody: boolean;
+        version: number;
     } | null>;
     /**
      * Returns the proof of a range, or else of the whole topic or of its absence, for verifyTopic.
      * @param {Range & Read} [options]
      * @returns {Promise<unknown[]>}
      */
-    prove(options?: Range & Read, ...args: any[]): Promise<unknown[]>;
-    #private;
+    prove(options?: Range & Read): Promise<unknown[]>;
 }
-export type Node = import("./nodes.js").Node;
-export type Call = import("./http.js").Call;
-export type Read = import("./client.js").Read;
-export type Query = import("../topic.js").Query;
-export type Entry = import("../topic.js").Entry;
-export type Policy = import("../entry.js").Policy;
-export type Writer = import("./signer.js").Writer;
-export type OpenSigner = import("./signer.js").OpenSigner;
-/**
- * public keys, as a .pub file or a file of several has them
- */
-export type Keys = string | Uint8Array | ArrayBuffer;
-/**
- * id is the nonce: with the same one, the same entry counts once
- */
-export type Write = {
-    id?: string;
-    signal?: AbortSignal;
-};
-/**
- * a text in RFC 3339, or Unix milliseconds
- */
-export type Time = Date | string | number;
-/**
- * until is the first time that is left out
- */
-export type Range = {
-    from?: number;
-    to?: number;
-    since?: Time;
-    until?: Time;
-};

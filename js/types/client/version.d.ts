@@ -1,3 +1,3 @@
 // @ts-nocheck
 /** That of the daemon with which this library is released. */
-export const version: "0.4.1";
+export declare const version = "0.4.1";
