@@ -1,6 +1,6 @@
 # One static file, and root certificates for a follower's nodes and witnesses. docker build -t abad .
-FROM golang:1.26 AS build
-# The image may be older than the toolchain that go.mod names.
+FROM golang:1.27 AS build
+# The image may be older than the Go that go.mod names.
 ENV GOTOOLCHAIN=auto
 WORKDIR /src
 COPY go.mod go.sum ./

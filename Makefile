@@ -5,7 +5,7 @@ HUNTTIME ?= 600
 HUNTSEED ?= $(shell date +%s)000000
 
 # The Go of releases, also where the go command is told to keep to the installed one.
-TOOLCHAIN = GOTOOLCHAIN=$(shell sed -n 's/^toolchain //p' go.mod)
+TOOLCHAIN = GOTOOLCHAIN=$(shell sed -n 's/^go /go/p' go.mod)
 
 # Everything is built as a release is, so that the program, the tests and the tools share one build cache. Debug
 # information and garbage collection take much of the compiler's time. A nested make finds the flags set already.

@@ -27,7 +27,7 @@ func cut(data []byte, begin, end int) []byte {
 			if shown {
 				slice = append(slice, data[from:to]...)
 			}
-			return guts.ChainingValue(guts.CompressChunk(data[from:to], &guts.IV, chunk, 0))
+			return guts.ChainingValue(guts.CompressSlice(data[from:to], &guts.IV, chunk, 0))
 		case to-from == wide && !shown:
 			return guts.ChainingValue(guts.CompressBuffer((*[wide]byte)(data[from:]), wide, &guts.IV, chunk, 0))
 		}

@@ -186,7 +186,8 @@ func typeText(t types.Type) string {
 		}
 		return "interface{" + strings.Join(list, "; ") + "}"
 	default:
-		return t.String()
+		// Releases have listed this type by its older name, which Go keeps as an alias.
+		return strings.ReplaceAll(t.String(), "encoding/json/jsontext.Value", "encoding/json.RawMessage")
 	}
 }
 

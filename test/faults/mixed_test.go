@@ -32,11 +32,17 @@ type release struct {
 }
 
 // releases begins with the one before this.
-var releases = []release{newRelease("c2a98e9", 3), newRelease("9eec08b", 2), newRelease("34f4a9c", 1), newRelease("112e69c", 0)}
+var releases = []release{
+	newRelease("c2a98e9", "go1.26.12", 3),
+	newRelease("9eec08b", "go1.26.12", 2),
+	newRelease("34f4a9c", "go1.26.12", 1),
+	newRelease("112e69c", "go1.26.12", 0),
+}
 
 var errNoCommit = errors.New("this clone does not have the commit")
 
-func newRelease(commit string, rules bft.Rules) release {
+// newRelease builds with the Go of the release's time, because a later one has other JSON and Unicode.
+func newRelease(commit, toolchain string, rules bft.Rules) release {
 	return release{commit, rules, sync.OnceValues(func() (string, error) {
 		if err := exec.Command("git", "cat-file", "-e", commit+"^{commit}").Run(); err != nil {
 			return "", fmt.Errorf("%w: git: %w", errNoCommit, err)
@@ -46,8 +52,8 @@ func newRelease(commit string, rules bft.Rules) release {
 			return "", err
 		}
 		const build = `git -C "$(git rev-parse --show-toplevel)" archive "$0" | tar x -C "$1" && cd "$1" &&
-			go build -buildvcs=false -ldflags "-s -w" -o . ./cmd/abad ./examples/counter`
-		if out, err := exec.Command("sh", "-c", build, commit, source).CombinedOutput(); err != nil {
+			GOTOOLCHAIN=$2 go build -buildvcs=false -ldflags "-s -w" -o . ./cmd/abad ./examples/counter`
+		if out, err := exec.Command("sh", "-c", build, commit, source, toolchain).CombinedOutput(); err != nil {
 			return "", fmt.Errorf("build: %w\n%s", err, out)
 		}
 		return filepath.Join(source, "abad"), nil

@@ -84,7 +84,7 @@ func (s simulator) run(ctx context.Context, p plan) result {
 		cmd.Args = append(cmd.Args, "-test.gocoverdir="+dir)
 	}
 	cmd.Env = append(os.Environ(), programEnv+"="+s.program, trialEnv+"="+r.dir, planEnv+"="+filepath.Join(r.dir, planFile), "TMPDIR="+homes,
-		"GOMAXPROCS=1", "GOGC=400", "GOMEMLIMIT=1GiB", "GODEBUG=tracebacklabels=1")
+		"GOMAXPROCS=1", "GOGC=400", "GOMEMLIMIT=1GiB")
 	cmd.SysProcAttr, cmd.WaitDelay = proctest.ChildAttributes(), patience
 	cmd.Cancel = func() error { return cmd.Process.Signal(syscall.SIGQUIT) } // which prints the goroutines
 	out, err := cmd.CombinedOutput()

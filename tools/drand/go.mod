@@ -1,6 +1,6 @@
 module abad/drand
 
-go 1.26.8
+go 1.27.5
 
 require github.com/drand/drand/v2 v2.1.8
 

@@ -1,6 +1,6 @@
 module abad/tools/lanes
 
-go 1.26.8
+go 1.27.5
 
 require github.com/mmcloughlin/avo v0.6.0
 

@@ -54,6 +54,9 @@ func notUTF8(data []byte) error {
 func explainJSON(data []byte, err error) error {
 	if syntax, ok := errors.AsType[*json.SyntaxError](err); ok {
 		at := min(max(int(syntax.Offset)-1, 0), len(data)-1)
+		for !utf8.RuneStart(data[at]) {
+			at--
+		}
 		line := 1 + bytes.Count(data[:at], []byte{'\n'})
 		r, _ := utf8.DecodeRune(data[at:])
 		switch odd := Oddity(string(r)); {
@@ -64,18 +67,20 @@ func explainJSON(data []byte, err error) error {
 		}
 		return fmt.Errorf("line %d is not JSON: %w", line, err)
 	}
+	if corrupt, ok := errors.AsType[base64.CorruptInputError](err); ok {
+		return fmt.Errorf("a member is not base64 with + and / and padding (RFC 4648, section 4): %w", corrupt)
+	}
 	if wrong, ok := errors.AsType[*json.UnmarshalTypeError](err); ok {
 		what, is := "it", "a JSON "+wrong.Value
-		if wrong.Field != "" {
-			what = strconv.Quote(wrong.Field[strings.LastIndexByte(wrong.Field, '.')+1:])
+		for name := range strings.SplitSeq(wrong.Field, ".") {
+			if strings.Trim(name, "0123456789") != "" { // not an index
+				what = fmt.Sprintf("%.40q", name)
+			}
 		}
 		if digits, ok := strings.CutPrefix(wrong.Value, "number "); ok {
 			is = fmt.Sprintf("%.40s", digits)
 		}
 		return fmt.Errorf("%s is %s, and must be %s", what, is, jsonType(wrong.Type))
-	}
-	if _, ok := errors.AsType[base64.CorruptInputError](err); ok {
-		return fmt.Errorf("a member is not base64 with + and / and padding (RFC 4648, section 4): %w", err)
 	}
 	switch err {
 	case io.EOF:

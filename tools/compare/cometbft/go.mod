@@ -1,6 +1,6 @@
 module cometbft
 
-go 1.26.8
+go 1.27.5
 
 tool github.com/cometbft/cometbft/cmd/cometbft
 
