@@ -9,10 +9,10 @@ const maxTime = 253402300799999;
 
 /**
  * @typedef {object} Range begins with from or since, and ends with to or until. Any may be left out
- * @property {number} [from] the number of its first entry
- * @property {number} [to] and of its last
- * @property {Date | string | number} [since] it has the entries from this time
- * @property {Date | string | number} [until] up to, but excluding, this one
+ * @property {number | undefined} [from] the number of its first entry
+ * @property {number | undefined} [to] and of its last
+ * @property {Date | string | number | undefined} [since] it has the entries from this time
+ * @property {Date | string | number | undefined} [until] up to, but excluding, this one
  */
 
 /** @typedef {{number: number, time: number | Date, change?: boolean}} Item an entry, a change, or the record of one */

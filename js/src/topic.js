@@ -21,12 +21,12 @@ export const proofMap = cbor.map({ head, nodes: cbor.array(cbor.bytes), hashes: 
 /**
  * @typedef {object} Query the parameters of GET /v1/topics/NAME. At most one of offset, from, since and last may be set
  * @property {string} topic
- * @property {string} [writer] only the entries of this key
- * @property {boolean} [changes] the versions of the policy, in place of the entries
- * @property {number} [offset]
- * @property {number} [from]
- * @property {Date | string} [since]
- * @property {number} [last]
+ * @property {string | undefined} [writer] only the entries of this key
+ * @property {boolean | undefined} [changes] the versions of the policy, in place of the entries
+ * @property {number | undefined} [offset]
+ * @property {number | undefined} [from]
+ * @property {Date | string | undefined} [since]
+ * @property {number | undefined} [last]
  */
 
 /**

@@ -3,19 +3,19 @@ export type Range = {
     /**
      * the number of its first entry
      */
-    from?: number;
+    from?: number | undefined;
     /**
      * and of its last
      */
-    to?: number;
+    to?: number | undefined;
     /**
      * it has the entries from this time
      */
-    since?: Date | string | number;
+    since?: Date | string | number | undefined;
     /**
      * up to, but excluding, this one
      */
-    until?: Date | string | number;
+    until?: Date | string | number | undefined;
 };
 export type Item = {
     number: number;

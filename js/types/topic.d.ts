@@ -61,15 +61,15 @@ export type Query = {
     /**
      * only the entries of this key
      */
-    writer?: string;
+    writer?: string | undefined;
     /**
      * the versions of the policy, in place of the entries
      */
-    changes?: boolean;
-    offset?: number;
-    from?: number;
-    since?: Date | string;
-    last?: number;
+    changes?: boolean | undefined;
+    offset?: number | undefined;
+    from?: number | undefined;
+    since?: Date | string | undefined;
+    last?: number | undefined;
 };
 export type Entry = {
     number: number;

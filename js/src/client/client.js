@@ -30,12 +30,12 @@ const maxProof = 40 << 20, maxReceipt = 4 << 10;
  * @typedef {{fresh?: boolean, signal?: AbortSignal}} Read with fresh it is linearizable
  *
  * @typedef {object} Options
- * @property {string | Uint8Array | ArrayBuffer} [cluster] the text of cluster.toml, which has the addresses and all keys
- * @property {string[]} [urls] in place of its addresses
- * @property {string | Uint8Array} [key] the cluster's public key in hexadecimal or in another cluster.toml, in place of its key
- * @property {string} [token]
- * @property {number} [timeout] milliseconds for one call, or one page of an iterator; 60,000 by default
- * @property {string | Uint8Array} [ca] further certificates to trust, in PEM; only in Node.js
+ * @property {string | Uint8Array | ArrayBuffer | undefined} [cluster] the text of cluster.toml, which has the addresses and all keys
+ * @property {string[] | undefined} [urls] in place of its addresses
+ * @property {string | Uint8Array | undefined} [key] the cluster's public key in hexadecimal or in another cluster.toml, in place of its key
+ * @property {string | undefined} [token]
+ * @property {number | undefined} [timeout] milliseconds for one call, or one page of an iterator; 60,000 by default
+ * @property {string | Uint8Array | undefined} [ca] further certificates to trust, in PEM; only in Node.js
  */
 
 /** @type {(m: Members) => Receipt} */

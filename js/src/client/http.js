@@ -15,9 +15,9 @@ import { hold } from "./holds.js";
  * @typedef {object} Link
  * @property {(path: string, request: Request) => Promise<Response>} send follows no redirect. Its error has `unsent` if nothing was
  *   written, `untrusted` if the reason is a certificate, and `lasting` if another attempt would fail too
- * @property {() => void} [leave] prefers another IP address of the name from now on
- * @property {() => boolean} [hasChoice] reports whether the name may have another IP address
- * @property {() => Promise<(() => void) | null>} [hold] asks whether a request may wait at the node. It returns what to call afterward, or null
+ * @property {(() => void) | undefined} [leave] prefers another IP address of the name from now on
+ * @property {(() => boolean) | undefined} [hasChoice] reports whether the name may have another IP address
+ * @property {(() => Promise<(() => void) | null>) | undefined} [hold] asks whether a request may wait at the node. It returns what to call afterward, or null
  *
  * @typedef {(address: Address) => Link} Connect
  */

@@ -16,24 +16,24 @@ export type Options = {
     /**
      * the text of cluster.toml, which has the addresses and all keys
      */
-    cluster?: string | Uint8Array | ArrayBuffer;
+    cluster?: string | Uint8Array | ArrayBuffer | undefined;
     /**
      * in place of its addresses
      */
-    urls?: string[];
+    urls?: string[] | undefined;
     /**
      * the cluster's public key in hexadecimal or in another cluster.toml, in place of its key
      */
-    key?: string | Uint8Array;
-    token?: string;
+    key?: string | Uint8Array | undefined;
+    token?: string | undefined;
     /**
      * milliseconds for one call, or one page of an iterator; 60,000 by default
      */
-    timeout?: number;
+    timeout?: number | undefined;
     /**
      * further certificates to trust, in PEM; only in Node.js
      */
-    ca?: string | Uint8Array;
+    ca?: string | Uint8Array | undefined;
 };
 export declare class Client {
     #private;

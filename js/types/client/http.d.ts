@@ -24,15 +24,15 @@ export type Link = {
     /**
      * prefers another IP address of the name from now on
      */
-    leave?: () => void;
+    leave?: (() => void) | undefined;
     /**
      * reports whether the name may have another IP address
      */
-    hasChoice?: () => boolean;
+    hasChoice?: (() => boolean) | undefined;
     /**
      * asks whether a request may wait at the node. It returns what to call afterward, or null
      */
-    hold?: () => Promise<(() => void) | null>;
+    hold?: (() => Promise<(() => void) | null>) | undefined;
 };
 export type Connect = (address: Address) => Link;
 export declare const now: () => number;
