@@ -71,3 +71,12 @@ func must[T any](v T, err error) T {
 }
 
 func unhex(s string) []byte { return must(hex.DecodeString(s)) }
+
+// RFC 9380 forbids an empty tag, but releases take it. The hash is that of gnark-crypto 0.22.
+func TestHashG1TakesAnEmptyTag(t *testing.T) {
+	const want = "9460d20bee1576e29c7dacb4449dc291eb9842fa897217b6d3b1c877ac684c887b76a8780fa3303d65613d0934a81c51"
+	raw := HashG1([]byte("abc"), nil).affine().Bytes()
+	if got := hex.EncodeToString(raw[:]); got != want {
+		t.Errorf("hash: %s", got)
+	}
+}
