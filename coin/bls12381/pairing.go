@@ -9,6 +9,7 @@ import (
 	"sync"
 
 	bls "github.com/consensys/gnark-crypto/ecc/bls12-381"
+	"github.com/consensys/gnark-crypto/ecc/bls12-381/fp"
 	"go.dedis.ch/kyber/v3"
 )
 
@@ -34,11 +35,26 @@ func pair(p *PointG1, q *PointG2) *PointGT {
 // HashG1 hashes msg to G1 with BLS12381G1_XMD:SHA-256_SSWU_RO_ (RFC 9380 section
 // 8.8.1). The tag separates domains, and has at most 255 bytes.
 func HashG1(msg, tag []byte) *PointG1 {
-	a, err := bls.HashToG1(msg, tag)
+	hash := bls.HashToG1
+	if len(tag) == 0 {
+		hash = hashUntagged
+	}
+	a, err := hash(msg, tag)
 	if err != nil {
 		panic("bls12381: internal error: " + err.Error())
 	}
 	return new(PointG1).setAffine(&a)
+}
+
+// hashUntagged is [bls.HashToG1] without its refusal of an empty tag. RFC 9380 forbids
+// that tag, but releases take it.
+func hashUntagged(msg, tag []byte) (bls.G1Affine, error) {
+	u, err := fp.Hash(msg, tag, 2)
+	if err != nil {
+		return bls.G1Affine{}, err
+	}
+	p, q := bls.MapToG1(u[0]), bls.MapToG1(u[1])
+	return *p.Add(&p, &q), nil
 }
 
 // Hash sets p to the hash of msg under [SignatureTag]. Kyber's sign/bls and sign/tbls
