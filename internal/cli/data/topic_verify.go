@@ -48,7 +48,8 @@ func pagesIn(in io.Reader) iter.Seq2[proof.Page, error] {
 				err = io.ErrUnexpectedEOF
 			}
 			switch {
-			case limited.N == 0 || bytes.Count(data, []byte{','}) > maxCommas:
+			// The decoder reads ahead, so it can reach the limit after the end of the page.
+			case err != nil && limited.N == 0 || len(data) > maxProofFile || bytes.Count(data, []byte{','}) > maxCommas:
 				err = errors.New("it is too large")
 			case err == io.EOF:
 				return
