@@ -20,7 +20,7 @@ import (
 func (c Command) Decode(v any) error {
 	d := json.NewDecoder(bytes.NewReader(c.Body))
 	d.DisallowUnknownFields()
-	err := d.Decode(v)
+	err := asReleased(d.Decode(v), c.Body, reflect.TypeOf(v))
 	if err == nil {
 		if _, end := d.Token(); end != io.EOF {
 			err = errors.New("something follows its end")
@@ -73,8 +73,7 @@ func checkMembers(d *json.Decoder, t reflect.Type) error {
 	return err
 }
 
-// placeOf returns where in a t package json puts a member, and its type if that is known. A field also takes a name that
-// differs in case, unless another field has exactly that one.
+// placeOf returns where in a t package json puts a member, and its type if that is known.
 func placeOf(t reflect.Type, name string) (string, reflect.Type) {
 	if t == nil {
 		return name, nil
@@ -84,17 +83,28 @@ func placeOf(t reflect.Type, name string) (string, reflect.Type) {
 		return name, t.Elem()
 	case reflect.Map:
 		return keyOf(t, name), t.Elem()
-	case reflect.Struct:
-		fields := fieldsOf(t)
-		i := slices.IndexFunc(fields, func(f reflect.StructField) bool { return f.Name == name })
-		if i < 0 {
-			i = slices.IndexFunc(fields, func(f reflect.StructField) bool { return strings.EqualFold(f.Name, name) })
-		}
-		if i >= 0 {
-			return fields[i].Name, fields[i].Type
-		}
+	}
+	if f, ok := fieldOf(t, name); ok {
+		return f.Name, f.Type
 	}
 	return name, nil
+}
+
+// fieldOf returns the field for a member, if t is a struct. A field also takes a name that differs in case, unless
+// another field has exactly that one.
+func fieldOf(t reflect.Type, name string) (f reflect.StructField, ok bool) {
+	if t == nil || t.Kind() != reflect.Struct {
+		return f, false
+	}
+	fields := fieldsOf(t)
+	i := slices.IndexFunc(fields, func(f reflect.StructField) bool { return f.Name == name })
+	if i < 0 {
+		i = slices.IndexFunc(fields, func(f reflect.StructField) bool { return strings.EqualFold(f.Name, name) })
+	}
+	if i < 0 {
+		return f, false
+	}
+	return fields[i], true
 }
 
 // keyOf returns the key that a member has in a map. With numbers as keys, "1" and "01" have the same.
@@ -117,8 +127,10 @@ func fieldsOf(t reflect.Type) (fields []reflect.StructField) {
 	if known, ok := knownFields.Load(t); ok {
 		return known.([]reflect.StructField)
 	}
+	indexes := [][]int{nil} // of structs, in t
 	for structs, i := []reflect.Type{t}, 0; i < len(structs); i++ {
 		for f := range structs[i].Fields() {
+			f.Index = slices.Concat(indexes[i], f.Index)
 			name, _, _ := strings.Cut(f.Tag.Get("json"), ",")
 			inner := f.Type
 			if inner.Kind() == reflect.Pointer {
@@ -128,7 +140,7 @@ func fieldsOf(t reflect.Type) (fields []reflect.StructField) {
 			case f.Tag.Get("json") == "-":
 			case embedded && name == "":
 				if !slices.Contains(structs, inner) {
-					structs = append(structs, inner)
+					structs, indexes = append(structs, inner), append(indexes, f.Index)
 				}
 			case embedded || f.IsExported():
 				f.Name = cmp.Or(name, f.Name)

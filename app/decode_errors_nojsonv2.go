@@ -1,0 +1,8 @@
+//go:build !goexperiment.jsonv2
+
+package app
+
+import "reflect"
+
+// asReleased has nothing to do, since GOEXPERIMENT=nojsonv2 keeps the package json of Go 1.26.
+func asReleased(err error, _ []byte, _ reflect.Type) error { return err }
