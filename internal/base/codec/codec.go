@@ -24,7 +24,7 @@ const (
 var ErrNotCanonical = errors.New("not in canonical form")
 
 var (
-	encoder = must(cbor.CoreDetEncOptions().EncMode())
+	encoder = must(cbor.CoreDetEncOptions().UserBufferEncMode())
 	decoder = must(cbor.DecOptions{
 		DupMapKey:         cbor.DupMapKeyEnforcedAPF,
 		IndefLength:       cbor.IndefLengthForbidden,
@@ -67,7 +67,12 @@ func UnmarshalCanonical(data []byte, v any) error {
 	if err := Unmarshal(data, v); err != nil {
 		return err
 	}
-	if !bytes.Equal(Marshal(v), data) {
+	// A buffer that has to grow would allocate several times the size of data.
+	again := bytes.NewBuffer(make([]byte, 0, len(data)))
+	if err := encoder.MarshalToBuffer(v, again); err != nil {
+		panic(fmt.Sprintf("codec: internal error: %T: %v", v, err))
+	}
+	if !bytes.Equal(again.Bytes(), data) {
 		return ErrNotCanonical
 	}
 	return nil
