@@ -5,6 +5,7 @@ import (
 	"errors"
 	"testing"
 
+	//lint:ignore SA1019 It is deprecated for using pairings, and is here as an independent check of ours.
 	circl "github.com/cloudflare/circl/sign/bls"
 	kilic "github.com/kilic/bls12-381"
 	"go.dedis.ch/kyber/v3"
