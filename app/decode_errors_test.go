@@ -77,3 +77,33 @@ func TestErrorsOfDecodeAreAsReleased(t *testing.T) {
 		t.Errorf("the errors have the sum %s", got)
 	}
 }
+
+// The texts are those of release c2a98e9 with Go 1.26.
+func TestErrorsOfDecodeFindTheField(t *testing.T) {
+	type plain struct{ Price int64 }
+	type tagged struct {
+		Cost Stamp `json:"Price"`
+	}
+	type offer struct {
+		plain
+		tagged
+	}
+	type envelope struct{ Payload any }
+	type hidden struct{ *plain }
+	var command any = new(Stamp)
+	for _, c := range []struct {
+		into       any
+		body, want string
+	}{
+		{&command, `{"Cents":""}`, "cannot unmarshal string into Go struct field Stamp.Cents of type int64"},
+		{&envelope{new(Stamp)}, `{"Payload":{"Cents":""}}`, "cannot unmarshal string into Go struct field Stamp.Payload.Cents of type int64"},
+		{&[]any{new(string), new(Stamp)}, `["",{"Cents":""}]`, "cannot unmarshal string into Go struct field Stamp.Cents of type int64"},
+		{new(offer), `{"Price":{"Cents":""}}`, "cannot unmarshal string into Go struct field Stamp.tagged.Price.Cents of type int64"},
+		{new(hidden), `{"Price":1}`, "cannot set embedded pointer to unexported struct: app.plain"},
+	} {
+		err := Command{Body: []byte(c.body)}.Decode(c.into)
+		if want := "the command is not understood: json: " + c.want; fmt.Sprint(err) != want {
+			t.Errorf("%s into %T:\n got %v\nwant %s", c.body, c.into, err, want)
+		}
+	}
+}
