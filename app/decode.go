@@ -20,7 +20,7 @@ import (
 func (c Command) Decode(v any) error {
 	d := json.NewDecoder(bytes.NewReader(c.Body))
 	d.DisallowUnknownFields()
-	err := asReleased(d.Decode(v), c.Body, reflect.TypeOf(v))
+	err := asReleased(d.Decode(v), c.Body, v)
 	if err == nil {
 		if _, end := d.Token(); end != io.EOF {
 			err = errors.New("something follows its end")

@@ -2,7 +2,5 @@
 
 package app
 
-import "reflect"
-
 // asReleased has nothing to do, since GOEXPERIMENT=nojsonv2 keeps the package json of Go 1.26.
-func asReleased(err error, _ []byte, _ reflect.Type) error { return err }
+func asReleased(err error, _ []byte, _ any) error { return err }
