@@ -31,10 +31,13 @@ LONGEST = ./internal/node ./test/cli ./test/faults ./test/docs
 CONCURRENT = ./internal/node . ./app ./bench ./client ./internal/node/accusation ./internal/log/beacons ./internal/monitor/doctor ./internal/follow ./internal/log/fresh ./internal/log/idindex ./internal/node/keygen ./internal/lab ./internal/log/logcopy ./internal/log/logstore ./internal/log/logsync ./internal/member ./internal/server/metrics ./internal/node/attester ./internal/node/catchup ./internal/node/head ./internal/node/mempool ./internal/node/offline ./internal/node/outcomes ./internal/node/peers ./internal/node/rollback ./internal/node/signer ./internal/node/transfer ./internal/base/pace ./internal/testing/proctest ./internal/log/repair ./internal/base/retry ./internal/httpio ./internal/server ./internal/server/read ./internal/server/submit ./internal/testing/machine ./internal/monitor/survey ./internal/testing/testnet ./internal/transparency/tiles ./internal/monitor/top ./internal/log/topics ./internal/transparency ./internal/log/unseal ./net ./store ./topic
 
 # The race detector needs cgo. What the tests themselves build is built as usual, and so is in the cache.
-RACE = -race -exec 'env CGO_ENABLED=0'
+RACE = -race -exec 'env CGO_ENABLED=0 GOEXPERIMENT='
 
 # With the race detector, signatures take five times as long. make race-slow has it in their library too.
 PLAIN_PAIRINGS = '-gcflags=github.com/consensys/...=-race=false -dwarf=false'
+
+# Without this, that library would allocate past the race detector, which then reports races with the memory's previous owner.
+PLAIN_MALLOC = GOEXPERIMENT=nosizespecializedmalloc
 
 # The longest tests of these packages. They build other programs, or open many stores or start many nodes, one
 # after another, and shorter tests do the same things at once.
@@ -110,8 +113,8 @@ browser:
 
 ## race: the quick tests of what has goroutines, under the race detector (needs a C compiler)
 race:
-	CGO_ENABLED=1 $(GO) test $(RACE) $(PLAIN_PAIRINGS) $(TESTFLAGS) $(CONCURRENT)
-	CGO_ENABLED=1 $(GO) test $(RACE) $(PLAIN_PAIRINGS) $(TESTFLAGS) -run '$(COMMANDS)' ./internal/cli ./test/cli
+	CGO_ENABLED=1 $(PLAIN_MALLOC) $(GO) test $(RACE) $(PLAIN_PAIRINGS) $(TESTFLAGS) $(CONCURRENT)
+	CGO_ENABLED=1 $(PLAIN_MALLOC) $(GO) test $(RACE) $(PLAIN_PAIRINGS) $(TESTFLAGS) -run '$(COMMANDS)' ./internal/cli ./test/cli
 
 ## race-slow: their slow tests too
 race-slow:
