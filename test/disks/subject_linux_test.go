@@ -148,12 +148,30 @@ func (s *subject) until(what string, holds func() bool) {
 	}
 }
 
-// try runs a command, and returns its output if it succeeds in time.
+// try runs a command, and returns its output if it succeeds. It ends one that falls silent, but not one that is slow: on a busy
+// machine a long log takes any time to print.
 func (s *subject) try(name string, args ...string) (out string, ok bool) {
-	ctx, cancel := context.WithTimeout(s.t.Context(), 10*time.Second)
+	ctx, cancel := context.WithCancel(s.t.Context())
 	defer cancel()
-	data, err := exec.CommandContext(ctx, name, args...).Output()
-	return string(data), err == nil
+	output := watchedOutput{watchdog: time.AfterFunc(longestSilence, cancel)}
+	defer output.watchdog.Stop()
+	cmd := exec.CommandContext(ctx, name, args...)
+	cmd.Stdout = &output
+	err := cmd.Run()
+	return output.text.String(), err == nil
+}
+
+const longestSilence = 10 * time.Second
+
+// watchedOutput puts off its watchdog with each write.
+type watchedOutput struct {
+	text     strings.Builder
+	watchdog *time.Timer
+}
+
+func (w *watchedOutput) Write(data []byte) (int, error) {
+	w.watchdog.Reset(longestSilence)
+	return w.text.Write(data)
 }
 
 // works adds an entry or a command, and reads it at the subject with all earlier ones.
