@@ -62,7 +62,7 @@ func TestPastBugs(t *testing.T) {
 			t.Setenv("ABAD_HUNT", "2h")
 			s, began := newSimulator(t), time.Now()
 			plans, _ := plansFor(t)
-			total, failed := s.runAll(t, plans, false)
+			total, failed := s.runAll(t, plansThatCanShow(name, plans), false)
 			if len(failed) == 0 {
 				t.Fatalf("%d seeds have not found it", total["trials"])
 			}

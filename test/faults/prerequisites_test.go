@@ -1,0 +1,103 @@
+package faults
+
+import (
+	"iter"
+	"os"
+	"slices"
+	"testing"
+
+	"abad/bft"
+	"abad/internal/testing/knobs"
+)
+
+// prerequisites say which plans can show a past bug. Its search skips the other seeds, which would take hours. A bug without a
+// row can show in most plans. Seeds draw the same plans as in any other search.
+var prerequisites = map[string]func(plan) bool{
+	"split-after-restart": func(p plan) bool {
+		return p.Rules == 1 && p.forgets() && p.Rounds[0].has(killFault) && !p.Rounds[0].has(departureFault)
+	},
+	"repeat-by-faulty-node": func(p plan) bool { return p.forgets() && p.has(isByzantine) && p.hasFault("wrong clocks") },
+	"repeat-by-client":      func(p plan) bool { return p.has(isByzantine) },
+	"two-outcomes":          func(p plan) bool { return p.hasFault(changeFault.name) && slices.Contains(p.Load, "agree") },
+	"unchecked-rot":         func(p plan) bool { return p.hasFault("rot") },
+	"store-went-back":       func(p plan) bool { return p.hasFault("old store in a stall") },
+	"trusted-backup": func(p plan) bool {
+		return p.hasFault("foreign backup") && (p.Rules == 1 || p.hasFault(changeFault.name) && slices.Contains(p.Load, voting.kind))
+	},
+
+	"topics-index":   func(p plan) bool { return slices.Contains(p.Load, manyNamesKind) },
+	"pruned-current": plan.prunes,
+	"late-refusal":   func(p plan) bool { return p.Tokens },
+	"pruned-too-early": func(p plan) bool {
+		return p.Rules >= 3 && p.allPrune() && p.has(isByzantine) && p.hasFault(outageFault.name)
+	},
+	"different-headers": func(p plan) bool {
+		return p.allPrune() && p.has(prunesHeaders) && p.hasSteps(step{Fault: outageFault.name}, step{Fault: departureFault.name})
+	},
+	"peers-apart": func(p plan) bool {
+		return p.Rules < bft.NewestRules && p.allPrune() && p.hasSteps(step{Fault: outageFault.name}, stepAt(departureFault, outageEnds))
+	},
+	"end-of-an-era": func(p plan) bool {
+		return p.allPrune() && p.hasSteps(step{Fault: outageFault.name}, stepAt(changeFault, outageEnds), stepAt(departureFault, knobs.LastBlock))
+	},
+	"crash-in-transfer": func(p plan) bool {
+		return p.Rules >= 3 && p.allPrune() && p.hasSteps(step{Fault: outageFault.name}, stepAt(killFault, knobs.Install))
+	},
+	"replayed-batch": func(p plan) bool {
+		listsOldBatches := func(s settings) bool { return s.Lies.OldBatches }
+		return p.has(listsOldBatches) && p.has(prunesHeaders) && p.hasFault(killFault.name)
+	},
+}
+
+func isByzantine(s settings) bool   { return s.Role == byzantine }
+func prunesHeaders(s settings) bool { return s.Retain.Headers > 0 }
+
+func stepAt(f fault, e knobs.Event) step { return step{Fault: f.name, moment: moment{At: e}} }
+
+func (p plan) forgets() bool                     { return p.Limits.Values > 0 }
+func (p plan) has(node func(settings) bool) bool { return slices.ContainsFunc(p.Nodes, node) }
+func (p plan) hasFault(name string) bool         { return p.hasSteps(step{Fault: name}) }
+
+// hasSteps reports whether one round has all these faults, each at its event if that is set.
+func (p plan) hasSteps(wanted ...step) bool {
+	return slices.ContainsFunc(p.Rounds, func(r round) bool {
+		for _, w := range wanted {
+			if !slices.ContainsFunc(r.Steps, func(s step) bool { return s.Fault == w.Fault && (w.At == "" || w.At == s.At) }) {
+				return false
+			}
+		}
+		return true
+	})
+}
+
+// plansThatCanShow leaves out the plans that lack the prerequisites of a bug.
+func plansThatCanShow(bug string, plans iter.Seq[plan]) iter.Seq[plan] {
+	return func(yield func(plan) bool) {
+		for p := range plans {
+			if canShow := prerequisites[bug]; (canShow == nil || canShow(p)) && !yield(p) {
+				return
+			}
+		}
+	}
+}
+
+// Prerequisites belong to a bug, are met by some seeds, and are met by the stored plan that has found the bug.
+func TestPrerequisites(t *testing.T) {
+	const seeds = 20_000
+	for bug, canShow := range prerequisites {
+		if pastBugs[bug] == nil {
+			t.Errorf("there is no past bug named %q", bug)
+		}
+		seed := uint64(0)
+		for seed < seeds && !canShow(drawPlan(seed)) {
+			seed++
+		}
+		if seed == seeds {
+			t.Errorf("none of %d seeds can show %s", seeds, bug)
+		}
+		file := "testdata/plans/" + bug + ".json"
+		if _, err := os.Stat(file); err == nil && !canShow(readPlan(t, file)) {
+			t.Errorf("the search for %s would skip %s", bug, file)
+		}
+	}
+}
