@@ -116,9 +116,9 @@ race:
 	CGO_ENABLED=1 $(PLAIN_MALLOC) $(GO) test $(RACE) $(PLAIN_PAIRINGS) $(TESTFLAGS) $(CONCURRENT)
 	CGO_ENABLED=1 $(PLAIN_MALLOC) $(GO) test $(RACE) $(PLAIN_PAIRINGS) $(TESTFLAGS) -run '$(COMMANDS)' ./internal/cli ./test/cli
 
-## race-slow: their slow tests too
+## race-slow: their slow tests too. Beside the other checks of a release, package node alone can take over two hours.
 race-slow:
-	ABAD_TESTS=slow CGO_ENABLED=1 $(GO) test $(RACE) $(TESTFLAGS) -skip '^($(ONE_BY_ONE))$$' $(CONCURRENT)
+	ABAD_TESTS=slow CGO_ENABLED=1 $(GO) test $(RACE) $(TESTFLAGS) -timeout 6h -skip '^($(ONE_BY_ONE))$$' $(CONCURRENT)
 	CGO_ENABLED=1 $(GO) test $(RACE) $(TESTFLAGS) -run '$(SLOW_COMMANDS)' ./test/cli
 
 ## hunt: the largest searches, new seeds of the simulator, trials of whole daemons
