@@ -50,8 +50,9 @@ func (c *flooded) pushJunk(author bft.ID, values int, to ...*Node) {
 	for _, v := range c.junk(values) {
 		b.Add(v)
 	}
+	data := b.Bytes() // each call writes to the memory that nodes may be reading
 	for _, n := range to {
-		if err := n.Mempool.Inject(c.t.Context(), author, false, b.Bytes()); err != nil {
+		if err := n.Mempool.Inject(c.t.Context(), author, false, data); err != nil {
 			c.t.Fatal(err)
 		}
 	}
