@@ -19,6 +19,7 @@ import (
 	"abad/internal/log/logstore"
 	"abad/internal/node"
 	"abad/internal/testing/apitest"
+	"abad/internal/testing/testnet"
 	"abad/internal/testing/tier"
 	"abad/ledger"
 )
@@ -107,7 +108,7 @@ func TestBeaconsThatTheNodesHavePruned(t *testing.T) {
 	})
 	conf := config(t, c, source)
 	f, _, _ := run(t, conf)
-	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
+	ctx, cancel := context.WithTimeout(t.Context(), testnet.ScaledTimeout(2*time.Minute))
 	defer cancel()
 	const old = 40
 	hasOld := func(n *node.Node) bool { _, err := n.Block(old); return !errors.Is(err, logstore.ErrPruned) }

@@ -20,6 +20,7 @@ import (
 	"abad/bft"
 	"abad/internal/base/freeport"
 	"abad/internal/member/home"
+	"abad/internal/testing/testnet"
 	"abad/internal/testing/tier"
 	"abad/ledger"
 )
@@ -54,7 +55,7 @@ func (m *moments) WithGroup(string) slog.Handler                    { return m }
 // stop. When all of them have, they start again. It returns false if all was over before.
 func stopAt(t *testing.T, homes []string, era uint64, moment int, doomed ...int) bool {
 	t.Helper()
-	ctx, done := context.WithTimeout(t.Context(), time.Minute)
+	ctx, done := context.WithTimeout(t.Context(), testnet.ScaledTimeout(time.Minute))
 	defer done()
 	first, stop := context.WithCancel(ctx)
 	defer stop()

@@ -14,13 +14,26 @@ import (
 // Bubble is [synctest.Test] for real nodes. Under the race detector it takes one processor: the detector itself can
 // crash when several run the timers of a bubble.
 func Bubble(t *testing.T, test func(*testing.T)) {
-	if info, ok := debug.ReadBuildInfo(); ok && slices.Contains(info.Settings, debug.BuildSetting{Key: "-race", Value: "true"}) {
+	if hasRaceDetector() {
 		defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
 	}
 	synctest.Test(t, func(t *testing.T) {
 		t.Cleanup(func() { time.Sleep(2 * time.Second) }) // a goroutine of LevelDB ends a second after it is closed
 		test(t)
 	})
+}
+
+func hasRaceDetector() bool {
+	info, ok := debug.ReadBuildInfo()
+	return ok && slices.Contains(info.Settings, debug.BuildSetting{Key: "-race", Value: "true"})
+}
+
+// ScaledTimeout returns a timeout in real time for work with many signatures. The race detector makes these five times as slow.
+func ScaledTimeout(usual time.Duration) time.Duration {
+	if hasRaceDetector() {
+		return 5 * usual
+	}
+	return usual
 }
 
 // InBubble reports whether the time is simulated. It begins in the year 2000.
