@@ -149,7 +149,7 @@ func (s *subject) until(what string, holds func() bool) {
 }
 
 // try runs a command, and returns its output if it succeeds. It ends one that falls silent, but not one that is slow: on a busy
-// machine a long log takes any time to print.
+// machine printing a long log can take arbitrarily long.
 func (s *subject) try(name string, args ...string) (out string, ok bool) {
 	ctx, cancel := context.WithCancel(s.t.Context())
 	defer cancel()

@@ -131,14 +131,19 @@ func (f *trouble) outage() {
 			f.total[leftBehind] += len(away)
 		}
 	}
-	f.outageIsOver = true
-	f.sleep(short)
-	for late := time.Now().Add(5 * time.Second); time.Now().Before(late) && f.isImminent(); {
-		f.sleep(short) // so that the next faults of the round strike before the return
-	}
+	f.endOutage()
 	f.pause(0, time.Second)
 	f.note("the outage of %s ends", names(away))
 	comeBack()
+}
+
+// endOutage lets the next faults of the round strike before the return.
+func (f *trouble) endOutage() {
+	f.outageIsOver = true
+	f.sleep(short)
+	for late := time.Now().Add(5 * time.Second); time.Now().Before(late) && f.isImminent(); {
+		f.sleep(short)
+	}
 }
 
 // keepAway stops nodes, or cuts them off. Then they still take values from their clients.

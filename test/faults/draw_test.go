@@ -25,6 +25,7 @@ func drawPlan(seed uint64) plan {
 	p.drawLoad(r)
 	p.drawRounds(r)
 	p.drawDiskErrors()
+	p.drawLag()
 	return p
 }
 

@@ -53,6 +53,7 @@ var faults = []fault{
 	followerPagesFault,
 	shortWritesFault,
 	failedSyncsFault,
+	lagFault,
 	{name: "gap", weight: 1, part: "follower", inject: (*trouble).gap, only: plan.allPrune},
 	{name: "moving freeze", weight: 2, part: "scheduler", inject: (*trouble).freeze},
 	{name: "partition", weight: 3, part: "links", inject: (*trouble).partition},

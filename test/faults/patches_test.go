@@ -40,7 +40,7 @@ var knobPatches = []mutants.Patch{
 			}
 		}()
 	}`),
-	{File: "internal/node/mempool/intake.go", Old: "Stale: stale}", New: "Stale: stale && !knobs.Read().Lies.OldBatches}"},
+	{File: "internal/node/mempool/intake.go", Old: "Stale: stale}", New: "Stale: stale && !knobs.Read().Lies.Replays()}"},
 }
 
 // hostPatches put a daemon and the client on a [knobs.Host].

@@ -7,11 +7,12 @@ import (
 	"testing"
 
 	"abad/bft"
+	"abad/internal/node/wire"
 	"abad/internal/testing/knobs"
 )
 
-// prerequisites say which plans can show a past bug. Its search skips the other seeds, which would take hours. A bug without a
-// row can show in most plans. Seeds draw the same plans as in any other search.
+// prerequisites say which plans are likely to show a past bug. Its search skips the other seeds, which would take hours. A wrong
+// row can only make a search fail. Seeds draw the same plans as in any other search.
 var prerequisites = map[string]func(plan) bool{
 	"split-after-restart": func(p plan) bool {
 		return p.Rules == 1 && p.forgets() && p.Rounds[0].has(killFault) && !p.Rounds[0].has(departureFault)
@@ -44,8 +45,12 @@ var prerequisites = map[string]func(plan) bool{
 		return p.Rules >= 3 && p.allPrune() && p.hasSteps(step{Fault: outageFault.name}, stepAt(killFault, knobs.Install))
 	},
 	"replayed-batch": func(p plan) bool {
-		listsOldBatches := func(s settings) bool { return s.Lies.OldBatches }
-		return p.has(listsOldBatches) && p.has(prunesHeaders) && p.hasFault(killFault.name)
+		onlyReplays := func(s settings) bool {
+			return s.Lies.HugeBatch && !s.Lies.OldBatches && !s.Lies.NoBatches && s.Lies.Answers[wire.AskBatch] == ""
+		}
+		remember := slices.DeleteFunc(slices.Clone(p.Nodes), func(s settings) bool { return isByzantine(s) || prunesHeaders(s) })
+		staysOld := !p.hasFault(outageFault.name) && !p.hasFault(changeFault.name) // a snapshot would leave a node without old headers
+		return p.has(onlyReplays) && len(p.Nodes) == 4 && len(remember) == 2 && p.Limits.Span <= 10 && p.Age > leastHeaders && staysOld
 	},
 }
 

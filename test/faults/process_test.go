@@ -116,6 +116,11 @@ func (t *trial) tellKnobs(p *process) {
 	if k.Repeats && t.Seed%2 == 0 {                        // with stale headers of others, that sets a block's clock back
 		k.Clock -= time.Hour
 	}
+	if k.PeerLags = t.withholdsBlocks; k.PeerLags {
+		k.Lies.Answers = map[byte]knobs.Lie{}
+		maps.Copy(k.Lies.Answers, p.Lies.Answers)
+		k.Lies.Answers[wire.AskBlocks] = knobs.Ignore
+	}
 	if t.needsEverybody && p.role == byzantine { // it is free to withhold its approval, and then the trial would have no change
 		k.Lies.Answers = maps.Clone(k.Lies.Answers)
 		delete(k.Lies.Answers, wire.AskLinks)

@@ -45,6 +45,8 @@ type trial struct {
 	open      []openVote
 	// needsEverybody says that the pending change cannot begin without f members: they must approve it, or show their version.
 	needsEverybody bool
+	// withholdsBlocks says that no request for blocks reaches a node.
+	withholdsBlocks bool
 
 	total tally
 	spans []span

@@ -19,7 +19,9 @@ type Knobs struct {
 	Byzantine bool
 	// Repeats makes it propose values that the log has or has forgotten.
 	Repeats bool
-	Lies    Lies
+	// PeerLags tells a liar that a peer votes ahead, and cannot check its headers.
+	PeerLags bool
+	Lies     Lies
 	// Archived names a file with the two numbers of an [Archive].
 	Archived string
 }

@@ -8,6 +8,7 @@ import (
 	"sync"
 	"time"
 
+	"abad/batch"
 	"abad/internal/base/pace"
 )
 
@@ -17,7 +18,11 @@ type Lies struct {
 	NoVotes    bool         `json:",omitempty"`
 	NoBatches  bool         `json:",omitempty"` // it lists batches, and sends none unasked
 	OldBatches bool         `json:",omitempty"` // it lists batches that a block has taken
+	HugeBatch  bool         `json:",omitempty"` // it lists a batch that needs all of the log's memory, and again when a peer lags
 }
+
+// Replays reports whether the node lists batches that its peers may have seen before.
+func (l Lies) Replays() bool { return l.OldBatches || l.HugeBatch }
 
 // Lie is a way to treat a request.
 type Lie string
@@ -58,6 +63,7 @@ func Answer(ctx context.Context, kind byte, notFound error, honest func() ([]byt
 var seen struct {
 	sync.Mutex
 	batches [][]byte
+	huge    []byte
 }
 
 // OldBatch notes a new batch of the node, and sometimes returns an old one to list again.
@@ -69,8 +75,29 @@ func OldBatch(made []byte) []byte {
 	seen.Lock()
 	defer seen.Unlock()
 	seen.batches = append(seen.batches, bytes.Clone(made))
+	if k.Lies.HugeBatch && k.Repeats {
+		if seen.huge == nil {
+			seen.huge = repeatValue(batch.At(made, 0), k.Limits.Values)
+			return seen.huge
+		}
+		if k.PeerLags {
+			return seen.huge
+		}
+	}
 	if !k.Lies.OldBatches || !k.Repeats || rand.N(8) > 0 {
 		return nil
 	}
 	return seen.batches[rand.N(1+len(seen.batches)/4)]
+}
+
+// repeatValue returns a batch with so many copies of a value, or nil if it is large enough to be a sealed one.
+func repeatValue(v batch.Value, count int) []byte {
+	if len(v.Payload) > 64 {
+		return nil
+	}
+	b := batch.NewBuilder([16]byte{})
+	for range count {
+		b.Add(v)
+	}
+	return b.Bytes()
 }
