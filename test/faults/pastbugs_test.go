@@ -19,7 +19,10 @@ var pastBugs = map[string][]mutants.Patch{
 	"repeat-by-faulty-node": {{
 		File: "ledger/memory.go", Old: "m.horizon = max(m.horizon, b.Horizon)\n", New: "m.horizon = max(m.horizon, b.Horizon)\nm.limitHorizon(b.Wall())\n",
 	}},
-	"two-outcomes": {{File: "internal/protocol/outcome/record.go", Old: "Rules bft.Rules = 2", New: "Rules bft.Rules = 99"}},
+	"two-outcomes": {
+		{File: "internal/protocol/outcome/record.go", Old: "Rules bft.Rules = 2", New: "Rules bft.Rules = 99"},
+		{File: "internal/node/legacy.go", Old: "n.Mempool.UseLegacy(c.Rules)", New: "if c.Rules < 2 { n.Mempool.UseLegacy(c.Rules) }"}, // ids stay as they are
+	},
 	"repeat-by-client": {{
 		File: "client/delivery.go", Old: "			d.lookUp(ctx, looking, to, p)\n",
 		New: "if d.ownIDs { p.ID, p.heard = d.NewID(), make([]reply, len(d.each)) } else { d.lookUp(ctx, looking, to, p) }\n",

@@ -13,7 +13,7 @@ import (
 )
 
 // One node is paused until its links time out. The others continue, and it catches up when it runs
-// again.
+// again. A hunt adds a long pause, which would outlast the patience of that node's client.
 func TestOneNodeStandsStill(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()
@@ -22,15 +22,33 @@ func TestOneNodeStandsStill(t *testing.T) {
 	c.ready(c.all()...)
 	load := c.load(1)
 	load.reach(10, time.Now().Add(patience))
-	c.pause(3)
-	for deadline := time.Now().Add(length(t, 4*time.Second)); time.Now().Before(deadline); {
-		c.submit(0, "while node 3 stands still")
-	}
-	c.resume(3)
+	c.standStill(3, 4*time.Second)
 	load.end()
+	if long := tier.Hunt(t); long > 0 {
+		c.standStill(3, long)
+	}
 	c.ready(c.all()...)
 	load.check(c.oneLog())
 	c.noFaults()
+}
+
+// standStill pauses a node while the log grows, and waits until it has caught up. Each thousand blocks have their own deadline.
+func (c *cluster) standStill(node int, pause time.Duration) {
+	reached := c.height(node)
+	c.pause(node)
+	for deadline := time.Now().Add(pause); time.Now().Before(deadline); {
+		c.submit(0, "while a node stands still")
+	}
+	c.resume(node)
+	for end := c.height(0); reached < end; {
+		reached = min(reached+1000, end)
+		c.poll("the node to catch up", func() error {
+			if height := c.height(node); height < reached {
+				return fmt.Errorf("it has %d of %d blocks", height, end)
+			}
+			return nil
+		})
+	}
 }
 
 // A node that goes on after a pause does not count on the links that it had before.
