@@ -32,7 +32,9 @@ func (f *trouble) depart() {
 	}
 	for _, p := range victims {
 		p.role = departed
-		p.faulty.Store(true)
+		for _, to := range append(p.guests, p.target) {
+			to.faulty.Store(true)
+		}
 	}
 	mend := func() {}
 	if f.moment.At != knobs.LastBlock && f.r.IntN(4) > 0 {

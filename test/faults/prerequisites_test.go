@@ -17,11 +17,14 @@ var prerequisites = map[string]func(plan) bool{
 	"split-after-restart": func(p plan) bool {
 		return p.Rules == 1 && p.forgets() && p.Rounds[0].has(killFault) && !p.Rounds[0].has(departureFault)
 	},
-	"repeat-by-faulty-node": func(p plan) bool { return p.forgets() && p.has(isByzantine) && p.hasFault("wrong clocks") },
-	"repeat-by-client":      func(p plan) bool { return p.has(isByzantine) },
-	"two-outcomes":          func(p plan) bool { return p.hasFault(changeFault.name) && slices.Contains(p.Load, "agree") },
-	"unchecked-rot":         func(p plan) bool { return p.hasFault("rot") },
-	"store-went-back":       func(p plan) bool { return p.hasFault("old store in a stall") },
+	"repeat-by-faulty-node": func(p plan) bool {
+		repeatsTimedIDs := slices.Contains(p.Load, "submit with an id") && slices.Contains(p.Load, "replay")
+		return p.Rules >= 2 && p.forgetsSoon() && p.has(isByzantine) && p.hasFault("wrong clocks") && repeatsTimedIDs
+	},
+	"repeat-by-client": func(p plan) bool { return p.has(isByzantine) },
+	"two-outcomes":     func(p plan) bool { return p.hasFault(changeFault.name) && slices.Contains(p.Load, "agree") },
+	"unchecked-rot":    func(p plan) bool { return p.hasFault("rot") },
+	"store-went-back":  func(p plan) bool { return p.hasFault("old store in a stall") },
 	"trusted-backup": func(p plan) bool {
 		return p.hasFault("foreign backup") && (p.Rules == 1 || p.hasFault(changeFault.name) && slices.Contains(p.Load, voting.kind))
 	},
@@ -33,7 +36,9 @@ var prerequisites = map[string]func(plan) bool{
 		return p.Rules >= 3 && p.allPrune() && p.has(isByzantine) && p.hasFault(outageFault.name)
 	},
 	"different-headers": func(p plan) bool {
-		return p.allPrune() && p.has(prunesHeaders) && p.hasSteps(step{Fault: outageFault.name}, step{Fault: departureFault.name})
+		retainsMore := func(s settings) bool { return s.Retain.Blocks > leastHeaders }
+		return p.allPrune() && p.forgetsSoon() && p.has(prunesHeaders) && p.has(retainsMore) && len(p.Nodes) == 4 &&
+			p.hasSteps(step{Fault: outageFault.name}, stepAt(departureFault, outageEnds))
 	},
 	"peers-apart": func(p plan) bool {
 		return p.Rules < bft.NewestRules && p.allPrune() && p.hasSteps(step{Fault: outageFault.name}, stepAt(departureFault, outageEnds))
@@ -50,7 +55,7 @@ var prerequisites = map[string]func(plan) bool{
 		}
 		remember := slices.DeleteFunc(slices.Clone(p.Nodes), func(s settings) bool { return isByzantine(s) || prunesHeaders(s) })
 		staysOld := !p.hasFault(outageFault.name) && !p.hasFault(changeFault.name) // a snapshot would leave a node without old headers
-		return p.has(onlyReplays) && len(p.Nodes) == 4 && len(remember) == 2 && p.Limits.Span <= 10 && p.Age > leastHeaders && staysOld
+		return p.has(onlyReplays) && len(p.Nodes) == 4 && len(remember) == 2 && p.forgetsSoon() && p.Age > leastHeaders && staysOld
 	},
 }
 
@@ -60,6 +65,7 @@ func prunesHeaders(s settings) bool { return s.Retain.Headers > 0 }
 func stepAt(f fault, e knobs.Event) step { return step{Fault: f.name, moment: moment{At: e}} }
 
 func (p plan) forgets() bool                     { return p.Limits.Values > 0 }
+func (p plan) forgetsSoon() bool                 { return p.forgets() && p.Limits.Span <= 10 }
 func (p plan) has(node func(settings) bool) bool { return slices.ContainsFunc(p.Nodes, node) }
 func (p plan) hasFault(name string) bool         { return p.hasSteps(step{Fault: name}) }
 

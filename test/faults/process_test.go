@@ -35,6 +35,7 @@ type process struct {
 	sources []string  // of a follower
 	liar    *lyingAPI // if it is Byzantine
 	run     run       // nil: it is down
+	guests  []*target // clients with a member token that have only its address
 
 	down, frozen int
 	isolated     int

@@ -49,9 +49,19 @@ func (t *trial) rotateToken() {
 		token, err := h.IssueMemberToken(nil, fmt.Sprint("client", s.r.Uint32()), access.Submit, 0)
 		if err == nil { // or its disk is full
 			s.current = &memberToken{token, p, time.Now().Add(between(s.r, time.Second, 5*time.Second))}
-			t.workload.guest.Store(newTargetWith(t.t, token, t.keys[0], everybody, someOf(s.r, len(t.members), t.memberURLs())...))
+			t.workload.guest.Store(t.newGuest(token, p))
 		}
 	}
+}
+
+// newGuest returns a client with all addresses, or only the issuer's. Only the latter takes a refusal as final.
+func (t *trial) newGuest(token access.Token, issuer *process) *target {
+	if t.tokens.r.IntN(2) == 0 {
+		return newTargetWith(t.t, token, t.keys[0], everybody, someOf(t.tokens.r, len(t.members), t.memberURLs())...)
+	}
+	guest := newTargetWith(t.t, token, t.keys[0], issuer.name, issuer.url)
+	issuer.guests = append(issuer.guests, guest)
+	return guest
 }
 
 // canEdit reports whether a command would get the lock of a home.

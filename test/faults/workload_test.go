@@ -203,7 +203,7 @@ func (w *workload) writer(r *rand.Rand) *target {
 	return oneOf(r, w.anyMember(r), oneOf(r, t.members...), oneOf(r, t.members...))
 }
 
-// anyMember returns a client that has the addresses of all members.
+// anyMember returns a client that has the addresses of all members, or one with a member token.
 func (w *workload) anyMember(r *rand.Rand) *target {
 	if guest := w.guest.Load(); guest != nil && r.IntN(3) > 0 {
 		return guest
