@@ -5,6 +5,7 @@ import (
 	"os"
 	"slices"
 	"testing"
+	"time"
 
 	"abad/bft"
 	"abad/internal/node/wire"
@@ -15,7 +16,9 @@ import (
 // row can only make a search fail. Seeds draw the same plans as in any other search.
 var prerequisites = map[string]func(plan) bool{
 	"split-after-restart": func(p plan) bool {
-		return p.Rules == 1 && p.forgets() && p.Rounds[0].has(killFault) && !p.Rounds[0].has(departureFault)
+		fewValues := p.forgets() && p.Limits.Values < 150 && p.Limits.Blocks > 50
+		fullBlocks := p.Pace <= 40*time.Millisecond && slices.Max(p.Nodes[0].Delays) > 5*time.Millisecond
+		return p.Rules == 1 && fewValues && fullBlocks && slices.Contains(p.Load, "submit with an id")
 	},
 	"repeat-by-faulty-node": func(p plan) bool {
 		repeatsTimedIDs := slices.Contains(p.Load, "submit with an id") && slices.Contains(p.Load, "replay")
