@@ -10,6 +10,7 @@ import (
 	"abad/bft"
 	"abad/internal/base/codec"
 	"abad/internal/base/retry"
+	"abad/internal/log/logstore"
 	"abad/internal/node/outcomes"
 	"abad/internal/node/peers"
 	"abad/internal/node/wire"
@@ -157,6 +158,21 @@ func TestDoubts(t *testing.T) {
 		c.enterRules2(0, 1, 2, 3)
 		c.vote("x", true, 1, 2, 3)
 		c.outcome(within(t), "x", 0, 1, 2, 3)
+	})
+	t.Run("it was ruled out before a restart, and a member is gone since", func(t *testing.T) {
+		c := underRules1(t, 4, nil)
+		c.giveVotes(1, "x", true, 0, 3) // node 3 has been replaced, and knows nothing of it
+		c.enterRules2(0, 1, 2, 3)
+		eventually(t, "the verdict", func() bool {
+			var known handover.Verdict
+			_, err := logstore.ReadMeta(c.nodes[1].store, "verdict/2/x", &known)
+			return err == nil && known.RuledOut.Has(true)
+		})
+		c.kill(0)
+		c.kill(1)
+		c.start(1)
+		c.vote("x", true, 1, 2, 3)
+		c.outcome(within(t), "x", 1, 2, 3)
 	})
 	t.Run("an earlier release has kept the locks, and a slow node may have decided either value", func(t *testing.T) {
 		c := underRules1(t, 4, nil)

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"strconv"
 	"strings"
-	"sync"
 	"time"
 
 	"abad/bft"
@@ -42,28 +41,6 @@ func (e DoubtError) Awaits() string {
 		return "member " + ids[0]
 	}
 	return "members " + strings.Join(ids, ", ")
-}
-
-// verdictCache keeps what polls have shown, so that a faulty member cannot take it back. Only names with a stance get one.
-type verdictCache struct {
-	mu    sync.Mutex
-	named map[string]handover.Verdict
-}
-
-func (v *verdictCache) of(name string) handover.Verdict {
-	v.mu.Lock()
-	defer v.mu.Unlock()
-	return v.named[name]
-}
-
-func (v *verdictCache) add(name string, news handover.Verdict) handover.Verdict {
-	v.mu.Lock()
-	defer v.mu.Unlock()
-	if v.named == nil {
-		v.named = map[string]handover.Verdict{}
-	}
-	v.named[name] = v.named[name].Union(news)
-	return v.named[name]
 }
 
 func (s *Service) claim(ctx context.Context, name string) (handover.Claim, error) {

@@ -53,6 +53,7 @@ type upgraded struct {
 func (s *Service) UseUpgraded(linksWait time.Duration) (handingOver func() bool) {
 	first := s.keys.Ended[:s.firstWithOutcomes()-1].Last().Height
 	u := &upgraded{earlierEras: earlierEras{current: current{s, first}, linksWait: linksWait}, finished: make(chan struct{})}
+	u.verdicts.store, u.verdicts.first = s.store, s.firstWithOutcomes()
 	u.handing.Store(true)
 	s.use(u)
 	return u.handing.Load

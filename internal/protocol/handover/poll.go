@@ -9,9 +9,9 @@ import (
 
 // Verdict is what claims have shown about a vote. It stays true, whatever members claim later.
 type Verdict struct {
-	Supported aba.Set // a correct node has voted for these values
-	RuledOut  aba.Set // these were not decided in a round
-	Unopposed aba.Set // these may enter the log
+	Supported aba.Set `cbor:"0,keyasint,omitempty"` // a correct node has voted for these values
+	RuledOut  aba.Set `cbor:"1,keyasint,omitempty"` // these were not decided in a round
+	Unopposed aba.Set `cbor:"2,keyasint,omitempty"` // these may enter the log
 }
 
 // Union returns all that two verdicts show.
