@@ -221,6 +221,9 @@ func (n *Node) makeNext(ctx context.Context, c home.Change, resumed bool) error 
 			return err
 		}
 	}
+	if err := n.awaitOutcomes(ctx, resumed); err != nil {
+		return err
+	}
 	conf, err := n.nextConfig(c)
 	if conf == nil || err != nil {
 		return err
@@ -307,6 +310,18 @@ func (n *Node) awaitCopies(ctx context.Context, c home.Change, resumed bool) err
 	})
 	defer long.Stop()
 	return n.Node.PrepareToLose(ctx, leaving)
+}
+
+// awaitOutcomes waits until the outcomes that the log lacks can outlast a change. One that is resumed has waited before.
+func (n *Node) awaitOutcomes(ctx context.Context, resumed bool) error {
+	if resumed {
+		return nil
+	}
+	long := time.AfterFunc(changePatience, func() {
+		n.log.Info("the membership change waits until the members have exchanged the outcomes of protocol versions 0 and 1")
+	})
+	defer long.Stop()
+	return n.Node.Outcomes.PrepareChange(ctx)
 }
 
 // awaitWanted waits until n-f members want a change that keeps the key. To deal is to entrust this node's share of the

@@ -108,22 +108,16 @@ func TestTheHandOverSearchesOnce(t *testing.T) {
 				})
 			}
 		}
-		handedOver := func(nodes ...int) {
-			for _, i := range nodes {
-				c.nodes[i].Reports.Want([]byte("a change"))
-				eventually(t, "the handover", func() bool { return c.nodes[i].Reports.Wanted() != nil })
-			}
-		}
 		give("found", 0, 3)
 		c.enterRules2(0, 1, 2)
-		handedOver(0, 1, 2)
+		c.prepareChange(0, 1, 2)
 		c.killAll()
 		give("planted", 0, 1)
 		c.change(3, func(s *store.Store) error { // so only node 0 can ask for it
 			return s.SetMeta("unlogged", codec.Marshal(map[int]uint64{0: 2}))
 		})
 		c.startLinked(0, 1, 2, 3)
-		handedOver(0, 1)
+		c.prepareChange(0, 1)
 		c.awaitLogged(outcome.Vote, "found", 0)
 		if logged(c.nodes[0], outcome.Topic{Kind: outcome.Vote, Name: "planted"}) {
 			t.Error("the store was searched again")

@@ -15,7 +15,7 @@ func (n *Node) chooseProtocol() {
 		n.Mempool.UseLegacy(c.Rules)
 		n.Outcomes.UseLegacy(c.hooks.awaitLinks)
 	case slices.ContainsFunc(c.Former, func(era logstore.Former) bool { return era.Rules < outcome.Rules }):
-		n.Reports.Withhold = n.Outcomes.UseUpgraded(c.hooks.awaitLinks)
+		n.Outcomes.UseUpgraded(c.hooks.awaitLinks)
 	default:
 		return
 	}

@@ -154,8 +154,7 @@ func TestOneOutcomeAcrossEras(t *testing.T) {
 			c.setRules(2)
 			c.confs[1].Dir = t.TempDir()
 			c.startAll()
-			c.nodes[0].Reports.Want([]byte("another change"))
-			eventually(t, "the handover", func() bool { return c.nodes[0].Reports.Wanted() != nil })
+			c.prepareChange(0)
 			c.outcome(within(t), "attack", 1) // node 3 may have a certificate of this era too, or not
 			c.quiet()
 			c.kill(0) // a repeated record may still make a block, which node 0 must not have alone
@@ -187,7 +186,7 @@ func TestOneOutcomeAcrossEras(t *testing.T) {
 	}
 }
 
-// Only node 0 has an outcome from before rules 2 and is up. It wants no change until enough members have answered, and
+// Only node 0 has an outcome from before rules 2 and is up. It approves no change until enough members have answered, and
 // the outcome gets into the log when a second node with it comes.
 func TestHandOverWaitsForASlowMember(t *testing.T) {
 	inBubble(t, func(t *testing.T) {
@@ -205,11 +204,11 @@ func TestHandOverWaitsForASlowMember(t *testing.T) {
 		c.confs[1].Dir = t.TempDir()
 		c.start(0)
 		c.start(1)
-		if c.nodes[0].Reports.Want([]byte("a change")); c.nodes[0].Reports.Wanted() != nil {
-			t.Error("node 0 wants a change before n-f members have been asked")
+		if !c.holdsUpChanges(0) {
+			t.Error("node 0 approves a change before n-f members have been asked")
 		}
 		c.start(3)
-		eventually(t, "the change is wanted", func() bool { return c.nodes[0].Reports.Wanted() != nil })
+		c.prepareChange(0)
 		c.vote("x", false, 1, 3)
 		if st, err := c.nodes[1].Outcomes.Decision(within(t), "x"); err != nil || st.State == decision.Done {
 			t.Errorf("with one node that has it: %+v, %v", st, err)

@@ -14,7 +14,7 @@ import (
 var lagFault = fault{name: "lag", part: outageFault.part, inject: (*trouble).lag, needs: byzantine}
 
 // drawLag gives some plans that attack: the liars replay a batch that blocks have no room for, and only then depart.
-// It has its own random numbers, so a seed keeps its other faults.
+// It has its own random numbers, so a seed draws the same other faults. The departure gets a round of its own.
 func (p *plan) drawLag() {
 	r := rand.New(rand.NewPCG(p.Seed, 7))
 	last := p.Rounds[len(p.Rounds)-1]

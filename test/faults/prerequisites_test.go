@@ -12,8 +12,8 @@ import (
 	"abad/internal/testing/knobs"
 )
 
-// prerequisites say which plans are likely to show a past bug. Its search skips the other seeds, which would take hours. A wrong
-// row can only make a search fail. Seeds draw the same plans as in any other search.
+// prerequisites say which plans are likely to show a past bug. Its search skips the other seeds, which would take hours. Any
+// violation ends a search, so compare its report with the bug's symptom. Seeds draw the same plans as in any other search.
 var prerequisites = map[string]func(plan) bool{
 	"split-after-restart": func(p plan) bool {
 		fewValues := p.forgets() && p.Limits.Values < 150 && p.Limits.Blocks > 50

@@ -30,13 +30,19 @@ func (s *Service) Vote(ctx context.Context, name string, value bool) error {
 			err = s.decider.Input(decision.Known{Result: *known})
 		}
 		if err == nil {
-			if failed := s.conf.Flush(); failed != nil {
-				s.conf.Fail(failed)
-				err = head.ErrStopped
-			}
+			err = s.flush()
 		}
 	})
 	return errors.Join(looked, err)
+}
+
+// flush makes the decisions durable, or stops the node. It runs on the driver's goroutine.
+func (s *Service) flush() error {
+	if err := s.conf.Flush(); err != nil {
+		s.conf.Fail(err)
+		return head.ErrStopped
+	}
+	return nil
 }
 
 // Decision returns what this node knows about a name. The errors are [decision.ErrUnknown] and

@@ -37,6 +37,7 @@ type legacy struct {
 // UseLegacy is for an era with protocol version 0 or 1. It must come before all other calls. Tests set linksWait.
 func (s *Service) UseLegacy(linksWait time.Duration) {
 	s.use(&legacy{earlierEras: earlierEras{current: current{Service: s}, linksWait: linksWait}})
+	peers.AskResultNames.Serve(s.peers, (&resultNames{store: s.store}).serve)
 }
 
 func (l *legacy) open(bool) (height uint64, err error) {
@@ -159,16 +160,24 @@ func (d *Decider) Wanted() []string {
 	return names
 }
 
-// askResult asks a peer for a result, under rules 0 or 1. Former members can sign anything with their old shares, so a
-// result from their time counts only if f+1 present members have it.
+// askResult asks a peer for a result, under rules 0 or 1.
 func (s *Service) askResult(ctx context.Context, id bft.ID, name string) (decision.Result, error) {
 	r, err := s.askCertified(ctx, id, name)
-	if err != nil || r.Era > uint64(len(s.keys.Former)) {
+	if err != nil {
 		return r, err
+	}
+	return r, s.confirmResult(ctx, r)
+}
+
+// confirmResult returns an error if a certificate is not enough. Former members can sign anything with their old shares, so a
+// result from their time counts only if f+1 present members have it.
+func (s *Service) confirmResult(ctx context.Context, r decision.Result) error {
+	if r.Era > uint64(len(s.keys.Former)) {
+		return nil
 	}
 	have := 0
 	_ = s.peers.AskAll(ctx, func(ctx context.Context, id bft.ID) (func() bool, error) {
-		other, err := s.askCertified(ctx, id, name)
+		other, err := s.askCertified(ctx, id, r.Name)
 		return func() bool {
 			if other.Value == r.Value {
 				have++
@@ -177,9 +186,9 @@ func (s *Service) askResult(ctx context.Context, id bft.ID, name string) (decisi
 		}, err
 	})
 	if have < s.peers.Quorum.Amplify() {
-		return decision.Result{}, fmt.Errorf("only %d members have this outcome of era %d", have, r.Era)
+		return fmt.Errorf("only %d members have this outcome of era %d", have, r.Era)
 	}
-	return r, nil
+	return nil
 }
 
 // askCertified asks a peer for a result, and checks its certificate.

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"sync/atomic"
 	"time"
 
 	"abad/internal/base/codec"
@@ -43,21 +42,21 @@ const (
 // upgraded is protocol version 2 in a cluster that has run an earlier one.
 type upgraded struct {
 	earlierEras
-	handing  atomic.Bool   // see [upgraded.handOver]
+	handed   chan struct{} // closed when the members may change, see [upgraded.handOver]
 	unread   *oldBook      // nil: there is none
 	finished chan struct{} // closed when [upgraded.finishBook] has read it
 }
 
-// UseUpgraded is for a cluster that has left protocol version 0 or 1. It must come before all other calls. Tests set
-// linksWait. The members must not change while handingOver reports true.
-func (s *Service) UseUpgraded(linksWait time.Duration) (handingOver func() bool) {
+// UseUpgraded is for a cluster that has left protocol version 0 or 1. It must come before all other calls. Tests set linksWait.
+func (s *Service) UseUpgraded(linksWait time.Duration) {
 	first := s.keys.Ended[:s.firstWithOutcomes()-1].Last().Height
-	u := &upgraded{earlierEras: earlierEras{current: current{s, first}, linksWait: linksWait}, finished: make(chan struct{})}
+	u := &upgraded{earlierEras: earlierEras{current: current{s, first}, linksWait: linksWait}}
+	u.handed, u.finished = make(chan struct{}), make(chan struct{})
 	u.verdicts.store, u.verdicts.first = s.store, s.firstWithOutcomes()
-	u.handing.Store(true)
 	s.use(u)
-	return u.handing.Load
 }
+
+func (u *upgraded) prepareChange(ctx context.Context) error { return u.head.Await(ctx, u.handed) }
 
 func (u *upgraded) open(bookStored bool) (height uint64, err error) {
 	if height, err = u.current.open(bookStored); err == nil {
@@ -140,9 +139,9 @@ func (s *Service) earlier(t outcome.Topic) (o outcome.Outcome, has bool) {
 }
 
 // handOver puts the outcomes from before rules 2 into the log. Until each is there, or n-f members have been asked for
-// it, this node wants no change of the members: those who have it might leave.
+// it, this node approves no change of the members: those who have it might leave.
 func (u *upgraded) handOver(ctx context.Context) error {
-	if !u.handing.Load() {
+	if pace.Closed(u.handed) {
 		return nil
 	}
 	if err := u.admitProposal(ctx); err != nil {
@@ -189,14 +188,15 @@ func (u *upgraded) handOver(ctx context.Context) error {
 		for _, o := range list {
 			left = append(left, o.Topic.Name)
 		}
-		if weighed && endorsed && answered && u.handing.Swap(false) && len(left) > 0 {
+		if len(left) == 0 {
+			u.allowChanges()
+			return nil
+		}
+		if weighed && endorsed && answered && u.allowChanges() {
 			backoff.Max = maxHandOverPause
 			u.conf.Log.Warn("too few members have some outcomes from before protocol version 2, so the log lacks them: start all members", "outcomes", len(left), "first", left[0])
 		}
-		if len(left) == 0 {
-			return nil
-		}
-		if !u.handing.Load() {
+		if pace.Closed(u.handed) {
 			changed = nil
 		}
 		select {
@@ -206,6 +206,14 @@ func (u *upgraded) handOver(ctx context.Context) error {
 			return nil
 		}
 	}
+}
+
+// allowChanges reports whether changes had to wait until now. Only [upgraded.handOver] calls it.
+func (u *upgraded) allowChanges() (waited bool) {
+	if waited = !pace.Closed(u.handed); waited {
+		close(u.handed)
+	}
+	return waited
 }
 
 // unlogged has the topics from before rules 2 of which this node has an outcome or a stance, and the log has nothing. They only

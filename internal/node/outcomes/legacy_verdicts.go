@@ -47,7 +47,7 @@ func (v *verdictCache) add(name string, news handover.Verdict) handover.Verdict 
 	return known
 }
 
-// read returns a zero verdict if the store has none that it can read. The node then depends on its peers again.
+// read returns a zero verdict if the store has none, or one that cannot be decoded. The node then depends on its peers again.
 func (v *verdictCache) read(name string) (stored handover.Verdict) {
 	if v.store == nil {
 		return handover.Verdict{}

@@ -18,6 +18,7 @@ import (
 
 // protocol has the steps that depend on the protocol version. [current] is today's, and only the files legacy*.go have others.
 type protocol interface {
+	prepareChange(context.Context) error
 	endEra(era uint64) error
 	// open finishes [Service.Open], and returns the last block that was read.
 	open(bookStored bool) (height uint64, err error)
@@ -54,6 +55,8 @@ type current struct {
 	*Service
 	first uint64 // the log has outcomes after this block
 }
+
+func (current) prepareChange(context.Context) error { return nil }
 
 // endEra keeps nothing: what the log does not have was not decided.
 func (current) endEra(uint64) error { return nil }

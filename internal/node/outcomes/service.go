@@ -99,6 +99,10 @@ func New(c Config) *Service {
 
 func (s *Service) use(p protocol) { s.protocol, s.decider.protocol, s.agreer.protocol = p, p, p }
 
+// PrepareChange must return before this node approves a membership change. It sees to it that outcomes which the log lacks,
+// because they are from protocol version 0 or 1, do not leave with their members.
+func (s *Service) PrepareChange(ctx context.Context) error { return s.protocol.prepareChange(ctx) }
+
 // EndEra must be called when the store leaves an era, before its journals are dropped. It can run again after a crash.
 func (s *Service) EndEra(era uint64) error {
 	if err := s.protocol.endEra(era); err != nil || era > uint64(len(s.keys.Former)) {

@@ -41,9 +41,7 @@ type linkView struct {
 
 // Reports exchanges what each node says about its links, and which change of the members its operator wants.
 type Reports struct {
-	// Withhold reports whether the wanted change must not be told yet. It must be set before the transport runs.
-	Withhold func() bool
-	// Votes reports whether this node votes, and Names are those of the members. They too are set before.
+	// Votes reports whether this node votes, and Names are those of the members. They must be set before the transport runs.
 	Votes func(context.Context) bool
 	Names names.List
 
@@ -59,7 +57,7 @@ type Reports struct {
 
 // NewReports serves [AskLinks].
 func NewReports(p Peers) *Reports {
-	r := &Reports{Withhold: func() bool { return false }, Votes: func(context.Context) bool { return true }, peers: p, turn: make(chan struct{}, 1)}
+	r := &Reports{Votes: func(context.Context) bool { return true }, peers: p, turn: make(chan struct{}, 1)}
 	r.idle.turn = make(chan struct{}, 1)
 	AskLinks.Serve(p, func(context.Context, bft.ID, Nothing) (report, error) { return report{r.ownLinks(), r.Wanted()}, nil })
 	return r
@@ -69,7 +67,7 @@ func NewReports(p Peers) *Reports {
 func (r *Reports) Want(change []byte) { r.wants.Store(&change) }
 
 func (r *Reports) Wanted() []byte {
-	if w := r.wants.Load(); w != nil && !r.Withhold() {
+	if w := r.wants.Load(); w != nil {
 		return *w
 	}
 	return nil

@@ -61,6 +61,9 @@ var (
 	AskClaim   = Request[string, handover.Claim]{wire.AskClaim, handover.MaxClaim, readCost, ""}
 	AskLocks   = Request[string, handover.Claim]{wire.AskLocks, handover.MaxClaim, readCost, ""} // as release 9eec08bf answers
 
+	// Package outcomes sends and serves this too, under those versions only. The answer has the next names in order, and none at the end.
+	AskResultNames = Request[string, []string]{wire.AskResultNames, MaxResultNames*(decision.MaxName+2) + 3, time.Millisecond, ""}
+
 	// Package node sends and serves these for package topics. The share is of the head of a height, and values are named by their places in the journal.
 	AskTopics      = Request[topics.Request, topics.Answer]{wire.AskTopics, topics.MaxAnswer, 10 * time.Millisecond, "request for the records of topics: "}
 	AskTopicsShare = Request[uint64, []byte]{wire.AskTopicsShare, coin.SignatureSize, signCost, "request to sign the topics: "}
@@ -87,6 +90,9 @@ const (
 
 	// An answer to [AskBatches] has at most MaxBatches batches, of BatchesSize bytes together.
 	MaxBatches, BatchesSize = ledger.MaxListed, 1 << 20
+
+	// MaxResultNames is how many names an answer to [AskResultNames] has at most.
+	MaxResultNames = 1024
 
 	// ChunkSize is the size of a snapshot's chunks in bytes, but for the last one.
 	ChunkSize = 1 << 20

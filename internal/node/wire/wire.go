@@ -49,6 +49,7 @@ const (
 	AskTokenLists   byte = 28
 	AskBatches      byte = 29
 	AskTopicValues  byte = 30
+	AskResultNames  byte = 31
 )
 
 // BlockRequest asks for certified blocks from a height on.
