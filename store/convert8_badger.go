@@ -169,7 +169,7 @@ func (o *oldStore) loadTables() error {
 		return err
 	}
 	defer f.Close()
-	manifest, _, err := badger.ReplayManifestFile(f.File, 0, badger.DefaultOptions("").WithLogger(nil))
+	manifest, end, err := badger.ReplayManifestFile(f.File, 0, badger.DefaultOptions("").WithLogger(nil))
 	if err != nil {
 		return damaged(badger.ManifestFilename, "%v", err)
 	}
@@ -191,7 +191,29 @@ func (o *oldStore) loadTables() error {
 		slices.SortFunc(tables, func(a, b *oldTable) int { return bytes.Compare(a.first, b.first) })
 		o.levels = append(o.levels, tables)
 	}
-	return nil
+	return checkManifestTail(f, end)
+}
+
+// checkManifestTail checks that what badger has ignored of the manifest is a torn record. A record has its length, its CRC and its
+// data. The CRC does not cover the length, so badger also ignores all from a length on that has become too large.
+func checkManifestTail(f file, at int64) error {
+	const head = 8
+	size, err := f.size()
+	if err != nil || size-at < head {
+		return err
+	}
+	tail := make([]byte, size-at)
+	if err := f.readAt(tail, at); err != nil {
+		return err
+	}
+	want, sum := binary.BigEndian.Uint32(tail[4:]), uint32(0)
+	for data := tail[head:]; sum != want; data = data[1:] {
+		if len(data) == 0 {
+			return nil
+		}
+		sum = crc32.Update(sum, castagnoli, data[:1])
+	}
+	return damaged(badger.ManifestFilename, "the record at offset %d has a wrong length", at)
 }
 
 func (l level) seek(key []byte, only bool) iter.Seq[oldEntry] {

@@ -213,6 +213,33 @@ func TestConvertAChangedByte(t *testing.T) {
 	}
 }
 
+// Badger takes a record with too large a length for a torn one, and would forget the tables from there on.
+func TestEveryBitOfTheManifest(t *testing.T) {
+	dir, _ := badgerStore(t, true)
+	path := filepath.Join(dir, badger.ManifestFilename)
+	sound, err := os.ReadFile(path)
+	must(t, err)
+	load := func(manifest []byte) error {
+		must(t, os.WriteFile(path, manifest, 0o600))
+		o := &oldStore{disk: disk{dir: dir}}
+		defer o.close()
+		return o.loadTables()
+	}
+	for bit := range 8 * len(sound) {
+		changed := bytes.Clone(sound)
+		changed[bit/8] ^= 1 << (bit % 8)
+		if err := load(changed); !errors.Is(err, ErrDamaged) {
+			t.Errorf("bit %d of byte %d: %v", bit%8, bit/8, err)
+		}
+	}
+	const firstRecord = 16 // after the magic number and an empty record
+	for torn := range 8 + int(binary.BigEndian.Uint32(sound[firstRecord:])) {
+		if err := load(slices.Concat(sound, sound[firstRecord:][:torn])); err != nil {
+			t.Errorf("%d bytes of a further record: %v", torn, err)
+		}
+	}
+}
+
 // The old files go as their records are copied, also if each step is that of a new process.
 func TestConvertInLittleRoom(t *testing.T) {
 	tier.Slow(t)
