@@ -6,12 +6,17 @@ import (
 	"fmt"
 	"slices"
 	"testing"
+	"time"
 
+	"abad/aba"
+	"abad/coin"
 	"abad/internal/base/codec"
+	"abad/internal/base/pace"
 	"abad/internal/log/logstore"
 	"abad/internal/node/peers"
 	"abad/internal/node/wire"
 	"abad/internal/protocol/decision"
+	"abad/internal/protocol/handover"
 	"abad/internal/testing/tier"
 	"abad/store"
 )
@@ -156,6 +161,57 @@ func TestPagesOfResultNames(t *testing.T) {
 		}
 		if !slices.Equal(got, want) {
 			t.Errorf("%d names of %d", len(got), len(want))
+		}
+	})
+}
+
+// Releases up to 0.4.0 accept the characters of Unicode 17 if Go 1.27 has built them. All nodes here are correct and up.
+func TestANameFromNewerUnicodeHoldsUpNoChange(t *testing.T) {
+	tier.Slow(t)
+	for title, name := range map[string]string{"Unicode 15": "ship \U0001F680", "Unicode 16": "ship \U0001FAE9"} {
+		for _, prefix := range []string{"decided/", "stance/"} {
+			t.Run(title+"/"+prefix[:len(prefix)-1], func(t *testing.T) {
+				inBubble(t, func(t *testing.T) {
+					c := underRules1(t, 4, nil)
+					var keys []*coin.Key
+					for _, conf := range c.confs {
+						keys = append(keys, conf.CoinKey)
+					}
+					data := codec.Marshal(handover.Legacy(aba.One, aba.One))
+					if prefix == "decided/" {
+						certificate := signWith(t, keys, coin.DecidedMessage(c.nodes[0].Cluster(), 1, name, true))
+						data = codec.Marshal(decision.Result{Name: name, Value: true, Certificate: certificate, Era: 1})
+					}
+					for i := range c.confs {
+						c.change(i, func(s *store.Store) error { return s.SetMeta(prefix+name, data) })
+					}
+					c.enterRules2(0, 1, 2, 3)
+					if c.holdsUpChanges(0) {
+						t.Error("node 0 approves no change")
+					}
+				})
+			})
+		}
+	}
+}
+
+// Node 2 has joined with a new key under rules 1. Node 0 is faulty, and node 3, which the upgrade replaces, takes 2 s to answer.
+func TestASlowConfirmationLosesNoOutcome(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
+		c := missedVote(t)
+		c.renew()
+		c.forgetOutcome(0, "x", false)
+		c.confs[3].hooks.answer = func(ctx context.Context, kind byte, honest func() ([]byte, error)) ([]byte, error) {
+			if kind == wire.AskDecided || kind == wire.AskResultNames {
+				if err := pace.Sleep(ctx, 2*time.Second); err != nil {
+					return nil, err
+				}
+			}
+			return honest()
+		}
+		c.startLinked(0, 1, 2, 3)
+		if c.prepareChange(2); !c.hasResult(2, "x") {
+			t.Error("node 2 approves the change without the outcome that nodes 1 and 3 have")
 		}
 	})
 }

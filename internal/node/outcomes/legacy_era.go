@@ -166,17 +166,19 @@ func (s *Service) askResult(ctx context.Context, id bft.ID, name string) (decisi
 	if err != nil {
 		return r, err
 	}
-	return r, s.confirmResult(ctx, r)
+	return r, s.confirmResult(ctx, r, s.peers.Patience())
 }
 
 // confirmResult returns an error if a certificate is not enough. Former members can sign anything with their old shares, so a
 // result from their time counts only if f+1 present members have it.
-func (s *Service) confirmResult(ctx context.Context, r decision.Result) error {
+func (s *Service) confirmResult(ctx context.Context, r decision.Result, patience time.Duration) error {
 	if r.Era > uint64(len(s.keys.Former)) {
 		return nil
 	}
+	ctx, cancel := context.WithTimeout(ctx, patience)
+	defer cancel()
 	have := 0
-	_ = s.peers.AskAll(ctx, func(ctx context.Context, id bft.ID) (func() bool, error) {
+	_ = s.peers.AskUntil(ctx, func(ctx context.Context, id bft.ID) (func() bool, error) {
 		other, err := s.askCertified(ctx, id, r.Name)
 		return func() bool {
 			if other.Value == r.Value {

@@ -154,7 +154,9 @@ func (u *upgraded) handOver(ctx context.Context) error {
 	var list []outcome.Outcome
 	var doubts []string // the votes of that time that have no outcome
 	for _, t := range rest.Topics {
-		if o, has := u.earlier(t); has {
+		if err := decision.CheckName(t.Name); err != nil { // all peers would refuse it, and changes would wait for good
+			u.conf.Log.Warn("a name from before protocol version 2 is not valid, so the log will lack its outcome", "err", err)
+		} else if o, has := u.earlier(t); has {
 			list = append(list, o)
 		} else {
 			doubts = append(doubts, t.Name)

@@ -57,10 +57,10 @@ func (l *legacy) copyResults(ctx context.Context, id bft.ID, last *string) error
 	}
 }
 
-// copyResult skips a result that the peer has pruned since, or cannot prove. To ask again would hold up the change for good.
+// copyResult skips a result that the peer has pruned since, or that is not proved in time. To insist could hold up the change for good.
 func (l *legacy) copyResult(ctx context.Context, id bft.ID, name string) error {
 	if decision.CheckName(name) != nil {
-		return nil
+		return pace.Sleep(ctx, resultCost)
 	}
 	if _, known, err := readResult(l.store, name); known || err != nil {
 		return err
@@ -72,7 +72,7 @@ func (l *legacy) copyResult(ctx context.Context, id bft.ID, name string) error {
 	if err == nil {
 		r, err = decision.Proved(l.keys.In(r.Era), l.conf.Cluster, name, r)
 	}
-	if err == nil && l.confirmResult(ctx, r) == nil {
+	if err == nil && l.confirmResult(ctx, r, l.peers.Patience()+peers.AskTimeout) == nil {
 		l.tellResult(ctx, r)
 	}
 	return pace.Sleep(ctx, resultCost)
