@@ -52,6 +52,12 @@ func (c *calls) record(list *[]porcupine.Operation, call func() (logPosition, er
 	return err
 }
 
+func (c *calls) freshReads() int {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return len(c.fresh)
+}
+
 // linearizable checks the writes together with some reads, by the log of a node that has it all.
 func (c *calls) linearizable(t *testing.T, n *Node, reads []porcupine.Operation) bool {
 	before := []uint64{0, 0} // by block
@@ -116,7 +122,8 @@ func underPartitions(t *testing.T, nodes int, seed uint64) {
 		})
 	}
 	dice := rand.New(rand.NewPCG(seed, math.MaxUint64))
-	for range 24 {
+	const partitions, leastReads = 24, 100
+	for i := 0; i < partitions || i < 4*partitions && c.freshReads() < leastReads; i++ { // some seeds leave little time for reads
 		var side bft.IDSet
 		for range 1 + dice.IntN(nodes/2) {
 			side.Add(bft.ID(dice.IntN(len(correct))))
@@ -143,7 +150,7 @@ func underPartitions(t *testing.T, nodes int, seed uint64) {
 	clients.Wait()
 	s.rest()
 	t.Logf("%d writes, %d fresh reads, %d plain reads", len(c.writes), len(c.fresh), len(c.plain))
-	if len(c.fresh) < 100 || !c.linearizable(t, s.nodes[0], c.fresh) {
+	if len(c.fresh) < leastReads || !c.linearizable(t, s.nodes[0], c.fresh) {
 		t.Error("the fresh reads are too few, or not linearizable")
 	}
 	if c.linearizable(t, s.nodes[0], c.plain) {
