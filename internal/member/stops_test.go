@@ -194,6 +194,10 @@ func TestStopAtEveryMoment(t *testing.T) {
 				doomed := []int{0, 1, 2, 3}[:c.doomed]
 				moment := 1
 				for ; stopAt(t, homes, next(t, homes), moment, doomed...); moment += c.step {
+					// A new key signs the earlier eras again. In one cluster, each stop would add more moments than it uses up.
+					if load(t, homes[0]).Roster.Ended.Era() > 100 {
+						homes = smallCluster(t, c.nodes)
+					}
 				}
 				t.Logf("%d moments", moment)
 			})
