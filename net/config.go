@@ -99,7 +99,8 @@ type Limits struct {
 	PushQueue int
 }
 
-// Timing holds times that are only hints. Safety and liveness do not depend on them.
+// Timing holds times that are only hints. Safety and liveness do not depend on them: those
+// that end a connection or a request grow with the round trip.
 // The zero value is usable.
 type Timing struct {
 	// BackoffMin and BackoffMax limit the pause between two dials. It doubles each

@@ -81,7 +81,7 @@ func (t *Transport) dialForEver(ctx context.Context, tr *quic.Transport, p *peer
 		case p.count.links.Load() > links:
 			turn = 2 * time.Duration(p.ackTime.Load())
 		case pinged:
-			turn = min(2*turn, helloParts*t.conf.Timing.Handshake)
+			turn = min(2*turn, helloParts*t.timingOf(p).Handshake)
 		}
 		pause, end := context.WithTimeout(ctx, wait)
 		pinged = errors.Is(err, errPinged) || await(pause, p.pings.got, time.Until(began.Add(turn)))
@@ -129,7 +129,7 @@ func (t *Transport) dial(ctx context.Context, tr *quic.Transport, p *peer, attem
 		first = 0
 	}
 	trying, stop := t.watchDial(ctx, tr, p, first)
-	conn, err := tr.Dial(trying, addr, t.who.dialing(p.id), quicConfig(t.conf.Timing, len(t.conf.Peers)))
+	conn, err := tr.Dial(trying, addr, t.who.dialing(p.id), quicConfig(t.timingOf(p), len(t.conf.Peers)))
 	stop()
 	if errors.Is(err, errPinged) {
 		return err

@@ -53,5 +53,5 @@
 //
 // Safety and liveness do not depend on any timer here. Keep-alives and idle timeouts
 // only help to find dead connections sooner, and back-off reduces the load on a network
-// that is down.
+// that is down. The timeouts of handshakes and requests grow with the round trip.
 package net

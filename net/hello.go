@@ -182,7 +182,7 @@ func (t *Transport) greet(ctx context.Context, conn *quic.Conn, p *peer,
 ) (*link, error) {
 	stop := context.AfterFunc(ctx, func() { closeWith(conn, errShutdown) })
 	defer stop()
-	patience := helloParts * t.conf.Timing.Handshake
+	patience := helloParts * t.timingOf(p).Handshake
 	limited, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
 	ctrl, err := control(conn, limited)
@@ -198,6 +198,7 @@ func (t *Transport) greet(ctx context.Context, conn *quic.Conn, p *peer,
 		return nil, unheard(err)
 	}
 	t.addresses.remember(p.id, fromLink, conn.RemoteAddr())
+	p.pings.watch.reset()
 	return l, ctrl.SetDeadline(time.Time{})
 }
 

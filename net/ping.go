@@ -53,6 +53,7 @@ type pings struct {
 	count atomic.Uint32 // of this node's
 	next  atomic.Uint32 // the number of the next pong, if none is lost
 	heard atomic.Uint32 // the number of the peer's last ping
+	watch stopwatch
 	// These have capacity 1, and are about the time since the last dial began.
 	got chan struct{} // a ping or a pong has arrived
 	gap chan struct{} // it shows that packets were lost
@@ -76,6 +77,9 @@ func (p *pings) forget() {
 
 // note records a ping or a pong of the peer. Ping 0 says that it has just started.
 func (p *pings) note(kind byte, number uint32) {
+	if kind == kindPong {
+		p.watch.pong(number, time.Now())
+	}
 	next := p.next.Load()
 	if kind == kindPong && number >= next {
 		p.next.CompareAndSwap(next, number+1)
@@ -94,6 +98,7 @@ func (t *Transport) pingMessage(from, to bft.ID) []byte {
 // ping pings a peer wherever it may be.
 func (t *Transport) ping(tr *quic.Transport, p *peer) {
 	number := p.pings.count.Add(1)
+	p.pings.watch.ping(number, time.Now())
 	if l := p.current(); l != nil && l.quiet.Load() && l.firstPing.CompareAndSwap(0, number) {
 		l.pingTrip.Store(int64(l.conn.ConnectionStats().LatestRTT))
 	}

@@ -39,8 +39,8 @@ func (t *Transport) Request(ctx context.Context, to bft.ID, kind byte, body []by
 	if l == nil {
 		return nil, fmt.Errorf("node %d: %w", to, ErrDown)
 	}
-	ctx, deadline := answerDeadline(ctx, t.conf.Timing.Answer)
-	defer deadline.end()
+	ctx, deadline := answerDeadline(ctx, t.conf.Timing.Answer, t.Trip)
+	defer deadline.Stop()
 	answer, err := l.request(ctx, kind, body, limit, func(n int) {
 		deadline.extend(n)
 		if gotOn != nil {
@@ -219,9 +219,7 @@ const (
 
 // deadline cancels a context with [ErrSlow] when an answer takes too long.
 type deadline struct {
-	at    time.Time
-	timer *time.Timer
-	cause context.CancelCauseFunc
+	*pace.Timeout
 	times time.Duration // see [WithPatience]
 }
 
@@ -232,25 +230,15 @@ func WithPatience(ctx context.Context, times int) context.Context {
 	return context.WithValue(ctx, patienceKey{}, time.Duration(times))
 }
 
-func answerDeadline(ctx context.Context, patience time.Duration) (context.Context, *deadline) {
+func answerDeadline(ctx context.Context, patience time.Duration, trip func() time.Duration) (context.Context, deadline) {
 	times, _ := ctx.Value(patienceKey{}).(time.Duration)
 	times = max(times, 1)
-	patience *= times
-	ctx, cause := context.WithCancelCause(ctx)
-	return ctx, &deadline{
-		at: time.Now().Add(patience), cause: cause, times: times,
-		timer: time.AfterFunc(patience, func() { cause(ErrSlow) }),
-	}
+	ctx, timeout := pace.NewTimeout(ctx, patience*times, trip, ErrSlow)
+	return ctx, deadline{timeout, times}
 }
 
-func (d *deadline) extend(bytes int) {
-	d.at = d.at.Add(time.Duration(bytes) * time.Second / answerRate * d.times)
-	d.timer.Reset(time.Until(d.at))
-}
-
-func (d *deadline) end() {
-	d.timer.Stop()
-	d.cause(nil)
+func (d deadline) extend(bytes int) {
+	d.Extend(time.Duration(bytes) * time.Second / answerRate * d.times)
 }
 
 // maxAnswers limits the answers to one peer that are in memory at once, in bytes. A peer can

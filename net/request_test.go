@@ -147,8 +147,8 @@ func TestAnswerDeadline(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				began := time.Now()
-				ctx, d := answerDeadline(t.Context(), 5*time.Second)
-				defer d.end()
+				ctx, d := answerDeadline(t.Context(), 5*time.Second, func() time.Duration { return minTrip })
+				defer d.Stop()
 				for range c.steps {
 					time.Sleep(c.every)
 					if ctx.Err() != nil {

@@ -156,7 +156,9 @@ func (t *Transport) serve(ctx context.Context, socket net.PacketConn) error {
 	defer tr.Close()
 	conf := t.who.accepting()
 	conf.GetConfigForClient = t.tlsFor
-	ln, err := tr.Listen(conf, quicConfig(t.conf.Timing, len(t.conf.Peers)))
+	settings := quicConfig(t.conf.Timing, len(t.conf.Peers))
+	settings.GetConfigForClient = t.quicConfigFor
+	ln, err := tr.Listen(conf, settings)
 	if err != nil {
 		return fmt.Errorf("listen: %w", err)
 	}

@@ -38,7 +38,7 @@ func (n *Node) askForTokenLists(ctx context.Context) {
 	defer asking.Wait()
 	for id := range n.peers.Others() {
 		ask := func() retry.Result {
-			ctx, cancel := context.WithTimeout(ctx, 4*peers.AskTimeout)
+			ctx, cancel := pace.WithTimeout(ctx, 4*peers.AskTimeout, n.peers.Trip)
 			defer cancel()
 			known := bft.Sum(codec.Marshal(issuers.Lists().Signed()))
 			lists, err := peers.AskTokenLists.Fetch(ctx, n.peers, id, known, n.quorum.All()*(access.MaxTokenList+8), nil)

@@ -79,7 +79,7 @@ var errSilentPeer = errors.New("a peer does not respond")
 // topicsConfig ties the topics to this node's links and its share of the key.
 func (n *Node) topicsConfig() topics.Config {
 	return topics.Config{
-		Stopped: ErrStopped, Certify: n.certifyTopics, PruneCurrent: n.config.PruneCurrentValues,
+		Stopped: ErrStopped, Certify: n.certifyTopics, Trip: n.peers.Trip, PruneCurrent: n.config.PruneCurrentValues,
 		Ask: func(ctx context.Context, peer bft.ID, r topics.Request) (topics.Answer, error) {
 			if !n.peers.Answers(peer) {
 				return topics.Answer{}, errSilentPeer

@@ -155,7 +155,7 @@ func (n *Node) copying() logcopy.Config {
 		},
 		Topics:   n.topicsConfig(),
 		Unsealer: n.unsealing(),
-		Repairer: repair.Config{Source: source, Voter: source, Period: c.Scrub},
+		Repairer: repair.Config{Source: source, Voter: source, Trip: n.peers.Trip, Period: c.Scrub},
 		Pruner:   n.prunerConfig(),
 	}
 }

@@ -77,7 +77,7 @@ type answer[T any] struct {
 
 // askEach asks one peer after the other, until take accepts an answer. If there is none, it returns those that had errors.
 func askEach[T any](ctx context.Context, r *Repairer, ask func(context.Context, bft.ID) (T, error), take func(bft.ID, T) bool) (failed []error, err error) {
-	ctx, cancel := context.WithTimeout(ctx, roundTimeout)
+	ctx, cancel := pace.WithTimeout(ctx, roundTimeout, r.conf.Trip)
 	defer cancel()
 	peers, quick := r.order()
 	asked, heard := 0, map[bft.ID]bool{}

@@ -62,6 +62,8 @@ type Config struct {
 	Peers  []bft.ID
 	Source Source
 	Voter  Voter // nil for a follower
+	// Trip returns the round trip to the Peers. Nil: their time for an answer is fixed.
+	Trip func() time.Duration
 	// Certify has the cluster sign a block again, see [logstore.ReaderConfig].
 	Certify func(ctx context.Context, height uint64) (ledger.Certificate, error)
 	// Rewind makes the unsealer look for missing openings in all blocks that have their values, also after a restart.

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"abad/internal/base/codec"
+	"abad/internal/base/pace"
 	"abad/internal/log/logstore"
 	"abad/internal/protocol/topictree"
 	"abad/proof"
@@ -111,7 +112,7 @@ func (s *Service) askPeers(ctx context.Context, r Request, patience time.Duratio
 	s.mu.Unlock()
 	for i := range s.conf.Peers {
 		turn := (first + i) % len(s.conf.Peers)
-		asking, cancel := context.WithTimeout(ctx, patience)
+		asking, cancel := pace.WithTimeout(ctx, patience, s.conf.Trip)
 		var a Answer
 		if a, err = s.conf.Ask(asking, s.conf.Peers[turn], r); err == nil {
 			err = use(asking, a)

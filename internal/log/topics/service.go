@@ -69,6 +69,8 @@ type Config struct {
 	// Ask has one of the Peers call [Service.Answer]. It need not check the answer.
 	Peers []bft.ID
 	Ask   func(context.Context, bft.ID, Request) (Answer, error)
+	// Trip returns the round trip to the Peers. Nil: their time for an answer is fixed.
+	Trip func() time.Duration
 	// Faulty is how many of the Peers may never answer.
 	Faulty int
 	// AskValues has one of the Peers call [Service.Values]. It need not check the answer.

@@ -141,7 +141,7 @@ func (k *keeper) askSource(ctx context.Context, v view, peer int) (fast bool, er
 		return false, err
 	}
 	began := time.Now()
-	asking, cancel := context.WithTimeout(ctx, askTimeout)
+	asking, cancel := pace.WithTimeout(ctx, askTimeout, k.conf.Trip)
 	defer cancel()
 	answer, failed := k.conf.AskValues(asking, k.conf.Peers[peer], places)
 	if failed != nil || len(answer) == 0 || len(answer) > len(places) {

@@ -10,6 +10,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"abad/bft"
+	"abad/internal/base/pace"
 	"abad/internal/log/logsync"
 	"abad/internal/node/peers"
 	"abad/ledger"
@@ -50,7 +51,7 @@ func (c *Syncer) FetchAhead(ctx context.Context, from uint64, wanted func(bft.Ha
 	if len(c.positions.Proving(from)) == 0 {
 		return 0
 	}
-	ctx, cancel := context.WithTimeout(ctx, peers.AskTimeout)
+	ctx, cancel := pace.WithTimeout(ctx, peers.AskTimeout, c.peers.Trip)
 	defer cancel()
 	s := c.AskRange(ctx, logsync.Request{From: from, Values: logsync.NoValues})
 	if s == nil {
