@@ -28,6 +28,16 @@ func (c *testCluster) slowConfig(id bft.ID, network netem.Network) Config {
 	return conf
 }
 
+func startSlow(t *testing.T, network netem.Network) *testCluster {
+	t.Helper()
+	c := newCluster(t, 2, nil)
+	c.air = new(simnet.PerfectRouter)
+	for id := range bft.ID(2) {
+		c.startWith(id, c.slowConfig(id, network))
+	}
+	return c
+}
+
 func (n *testNode) awaitLink(t *testing.T, limit time.Duration) {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), limit)
@@ -43,11 +53,7 @@ func TestNoDelayIsTooLong(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				network := netem.Uniform(2, delay)
 				network.Jitter, network.Loss = 100, 0.002
-				c := newCluster(t, 2, nil)
-				c.air = new(simnet.PerfectRouter)
-				for id := range bft.ID(2) {
-					c.startWith(id, c.slowConfig(id, network))
-				}
+				c := startSlow(t, network)
 				for _, node := range c.nodes {
 					node.awaitLink(t, 100*delay)
 				}
@@ -57,6 +63,18 @@ func TestNoDelayIsTooLong(t *testing.T) {
 			})
 		})
 	}
+}
+
+// A lost ping ends a dial that has had its turn. Here no handshake is short enough to see none.
+func TestASlowAndLossyPath(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		const delay = 30 * time.Second
+		network := netem.Uniform(2, delay)
+		network.Loss = 0.1
+		for _, node := range startSlow(t, network).nodes {
+			node.awaitLink(t, 200*delay)
+		}
+	})
 }
 
 // A new member is known only to the links that make the key, which use the socket of the others.
