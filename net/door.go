@@ -61,7 +61,7 @@ func causeOf(err error) Cause {
 }
 
 // Handshakes are the only work that strangers can cause. An incomplete handshake takes
-// some 50 KiB for 6 s.
+// some 50 KiB for 6 s. A few of each slow peer can last longer, see admitSlow.
 const (
 	// retryAbove is the number of handshakes in progress above which clients must first
 	// prove that they own their address (RFC 9000, section 8.1.2). This costs them a

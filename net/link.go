@@ -35,6 +35,8 @@ type peer struct {
 	lost    time.Time  // end of the last link
 	rules   bft.Rules  // see PeerStats
 
+	slowUntil [memberHandshakes]time.Time // see admitSlow
+
 	widest     int           // the largest packet size of all links
 	widenAfter time.Duration // see widenMin
 

@@ -39,7 +39,7 @@ func (t *Transport) Request(ctx context.Context, to bft.ID, kind byte, body []by
 	if l == nil {
 		return nil, fmt.Errorf("node %d: %w", to, ErrDown)
 	}
-	ctx, deadline := answerDeadline(ctx, t.conf.Timing.Answer, t.Trip)
+	ctx, deadline := answerDeadline(ctx, t.conf.Timing.Answer, l.usualTrip)
 	defer deadline.Stop()
 	answer, err := l.request(ctx, kind, body, limit, func(n int) {
 		deadline.extend(n)

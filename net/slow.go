@@ -2,6 +2,7 @@ package net
 
 import (
 	"net"
+	"slices"
 	"sync"
 	"time"
 
@@ -60,32 +61,45 @@ func (s *stopwatch) reset() {
 	s.number, s.latest = 0, [2]time.Duration{}
 }
 
-// timingFor returns the timing for a path with this round trip.
-func (t *Transport) timingFor(trip time.Duration) Timing {
-	timing := t.conf.Timing
-	timing.Handshake = max(timing.Handshake, handshakeTrips*trip)
-	timing.IdleTimeout = max(timing.IdleTimeout, handshakeTrips*trip)
+// timingOf returns the timing for a new connection with a peer.
+func (t *Transport) timingOf(p *peer) Timing {
+	timing, least := t.conf.Timing, handshakeTrips*p.pings.watch.trip()
+	timing.Handshake, timing.IdleTimeout = max(timing.Handshake, least), max(timing.IdleTimeout, least)
 	return timing
 }
 
-// timingOf returns the timing for a new connection with a peer.
-func (t *Transport) timingOf(p *peer) Timing { return t.timingFor(p.pings.watch.trip()) }
-
-// quicConfigFor returns the settings for an incoming connection. A stranger gets the usual ones.
+// quicConfigFor returns the settings for an incoming connection. Its address does not show which list of members it is for.
 func (t *Transport) quicConfigFor(client *quic.ClientInfo) (*quic.Config, error) {
-	trip := t.tripTo(client.RemoteAddr)
+	timing := t.timingAt(client.RemoteAddr)
 	t.hosted.mu.Lock()
 	defer t.hosted.mu.Unlock()
 	for _, g := range t.hosted.guests {
-		trip = max(trip, g.transport.tripTo(client.RemoteAddr))
+		if other := g.transport.timingAt(client.RemoteAddr); other.Handshake > timing.Handshake {
+			timing = other
+		}
 	}
-	return quicConfig(t.timingFor(trip), len(t.conf.Peers)), nil
+	return quicConfig(timing, len(t.conf.Peers)), nil
 }
 
-// tripTo returns the round trip of pings to the peer with an address, or 0.
-func (t *Transport) tripTo(addr net.Addr) time.Duration {
+// timingAt returns the timing for a handshake from an address. A stranger gets the usual one.
+func (t *Transport) timingAt(addr net.Addr) Timing {
 	if id, known := t.addresses.peerAt(addr); known {
-		return t.peers[id].pings.watch.trip()
+		p := t.peers[id]
+		if timing := t.timingOf(p); timing.Handshake > t.conf.Timing.Handshake && p.admitSlow(time.Now(), 2*timing.Handshake) {
+			return timing
+		}
 	}
-	return 0
+	return t.conf.Timing
+}
+
+// admitSlow reports whether one more handshake of the peer may last so long. Without a limit, a faulty peer that answers pings
+// late could keep all places at the door.
+func (p *peer) admitSlow(now time.Time, lasts time.Duration) bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	free := slices.IndexFunc(p.slowUntil[:], now.After)
+	if free >= 0 {
+		p.slowUntil[free] = now.Add(lasts)
+	}
+	return free >= 0
 }

@@ -95,21 +95,32 @@ func TestASlowGuest(t *testing.T) {
 	})
 }
 
-// Otherwise a slow or faulty member would let a flood of handshakes keep its places for longer.
-func TestStrangersGetTheUsualTime(t *testing.T) {
-	c := newCluster(t, 2, nil)
-	tr, err := New(c.config(0))
-	if err != nil {
-		t.Fatal(err)
-	}
-	member, stranger := &net.UDPAddr{IP: net.IPv4(127, 0, 0, 1), Port: 1}, &net.UDPAddr{IP: net.IPv4(127, 0, 0, 1), Port: 2}
-	tr.addresses.remember(1, fromRoster, member)
-	tr.peers[1].pings.watch.latest = [2]time.Duration{time.Hour, time.Hour}
-	for addr, want := range map[net.Addr]time.Duration{member: handshakeTrips * time.Hour, stranger: patient.Handshake} {
-		if conf, err := tr.quicConfigFor(&quic.ClientInfo{RemoteAddr: addr}); err != nil || conf.HandshakeIdleTimeout != want {
-			t.Errorf("%v gets %v, want %v: %v", addr, conf.HandshakeIdleTimeout, want, err)
+// Otherwise a member that answers pings late would let a flood of handshakes keep all places for as long as it likes.
+func TestFewHandshakesGetMoreTime(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		tr, err := New(newCluster(t, 2, nil).config(0))
+		if err != nil {
+			t.Fatal(err)
 		}
-	}
+		member, stranger := udpAddr("127.0.0.1:1"), udpAddr("127.0.0.1:2")
+		tr.addresses.remember(1, fromRoster, member)
+		tr.peers[1].pings.watch.latest = [2]time.Duration{time.Hour, time.Hour}
+		const usual, long = patience, handshakeTrips * time.Hour
+		gets := func(addr net.Addr, want time.Duration) {
+			t.Helper()
+			if conf, err := tr.quicConfigFor(&quic.ClientInfo{RemoteAddr: addr}); err != nil || conf.HandshakeIdleTimeout != want {
+				t.Errorf("%v gets %v, want %v: %v", addr, conf.HandshakeIdleTimeout, want, err)
+			}
+		}
+		gets(stranger, usual)
+		for range memberHandshakes {
+			gets(member, long)
+		}
+		time.Sleep(2*long - time.Second)
+		gets(member, usual)
+		time.Sleep(2 * time.Second)
+		gets(member, long)
+	})
 }
 
 func TestStopwatch(t *testing.T) {

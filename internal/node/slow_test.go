@@ -40,6 +40,33 @@ func TestTheLogGrowsOnASlowNetwork(t *testing.T) {
 	})
 }
 
+// A near member that answers no request keeps the quorum's round trip short, but the far one is needed in its place.
+func TestAFarPeerBesideASilentOne(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
+		const far, silent = 2, 3
+		c := newCluster(t, 4)
+		c.network.SetDelays(func(from, to int) time.Duration {
+			if from == far || to == far {
+				return slowDelay
+			}
+			return 5 * time.Millisecond
+		})
+		c.confs[silent].hooks.answer = func(ctx context.Context, _ byte, _ func() ([]byte, error)) ([]byte, error) {
+			<-ctx.Done()
+			return nil, ctx.Err()
+		}
+		for i := range 4 {
+			c.start(i)
+		}
+		c.submitSlowly(0)
+		ctx, cancel := context.WithTimeout(t.Context(), 100*slowDelay)
+		defer cancel()
+		if _, err := c.nodes[0].Fresh(ctx); err != nil {
+			t.Error(err)
+		}
+	})
+}
+
 // The peers have pruned, so the node needs a state transfer, and their topics.
 func TestALostStoreOnASlowNetwork(t *testing.T) {
 	tier.Slow(t)
