@@ -26,6 +26,7 @@ func (c *cluster) submitSlowly(i int) {
 }
 
 func TestTheLogGrowsOnASlowNetwork(t *testing.T) {
+	tier.Slow(t)
 	inBubble(t, func(t *testing.T) {
 		c := newClusterWithDelay(t, 4, slowDelay)
 		for i := range 3 {
@@ -42,6 +43,7 @@ func TestTheLogGrowsOnASlowNetwork(t *testing.T) {
 
 // A near member that answers no request keeps the quorum's round trip short, but the far one is needed in its place.
 func TestAFarPeerBesideASilentOne(t *testing.T) {
+	tier.Slow(t)
 	inBubble(t, func(t *testing.T) {
 		const far, silent = 2, 3
 		c := newCluster(t, 4)
