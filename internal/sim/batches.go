@@ -73,7 +73,8 @@ func (w *world) submitLast() bool {
 // were open.
 const maxTries = 8
 
-// submitAt submits values at a node, and returns the number of their first batch. As in the daemon, a batch has at most a share.
+// submitAt submits values at a node, and returns the number of their first batch. As in the daemon, a batch fits the share
+// of every later era.
 func (w *world) submitAt(n *node, values ...batch.Name) int {
 	for range 1 + w.dice.below(3) {
 		values = append(values, w.value(n))

@@ -33,3 +33,12 @@ func TestAMemberOutlastsItsPeers(t *testing.T) {
 		t.Errorf("the seed now has %+v", r.Stats)
 	}
 }
+
+// A batch waits while the cluster grows, and the shares shrink.
+func TestABatchOutlivesItsEra(t *testing.T) {
+	o := Defaults(1799436000003509)
+	if p := draw(o, newDice(o.Seed)); p.eras != 4 || p.limits.Values != 20 {
+		t.Fatalf("the seed now draws %v", p)
+	}
+	clean(t, new(Runner), o)
+}

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"cmp"
 	"slices"
 
 	"abad/batch"
@@ -41,7 +42,7 @@ func (n *node) hasShare() bool { return n.m.Newer().Values >= n.era().quorum.All
 
 func (n *node) mostInBatch() int {
 	if n.hasShare() {
-		return n.m.Newer().Share
+		return replica.MaxBatchValues(cmp.Or(n.w.plan.limits.Values, ledger.MemoryValues), n.w.n)
 	}
 	return ledger.MaxValues
 }

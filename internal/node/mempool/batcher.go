@@ -210,7 +210,7 @@ func (b *batcher) check(v batch.Value, allowance int64) error {
 // fits reports whether the open batch has room for a value.
 func (b *batcher) fits(v batch.Value) bool {
 	target := min(int64(b.limits.BatchTarget), b.uplink.batchSize(time.Now()))
-	return int64(b.open.builder.Size())+sizeInBatch(v) <= target && len(b.open.submitted) < b.expiry.Load().mostOrphaned() &&
+	return int64(b.open.builder.Size())+sizeInBatch(v) <= target && len(b.open.submitted) < b.expiry.Load().mostInBatch() &&
 		(b.open.sealed < MaxSealed || !seal.Is(v.Payload))
 }
 

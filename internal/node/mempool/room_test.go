@@ -50,7 +50,7 @@ func TestHeldValuesKeepToTheShare(t *testing.T) {
 // If a block takes longer than a span, the limit on values in flight is the stricter one. The span must not slow the node further.
 func TestSlowBlocksTakeAWholeShare(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		const share, span, tick, ticksToLand, trips = 16_000, 5 * time.Second, 100 * time.Millisecond, 60, 20
+		const share, span, tick, ticksToLand, trips = 8_000, 5 * time.Second, 100 * time.Millisecond, 60, 20
 		b := newBatcher(Limits{}.WithDefaults(), newSealedLoad(true), 0)
 		b.expiry.Store(&expiry{newer: ledger.Newer{Share: share, Orphan: share, Span: span, Crowded: true}})
 		lands := map[int][]bft.Hash{}

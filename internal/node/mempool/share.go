@@ -6,7 +6,9 @@ import (
 	"slices"
 	"time"
 
+	"abad/bft"
 	"abad/internal/protocol/replica"
+	"abad/ledger"
 )
 
 // share keeps a flood at this node from pushing the ids that others have accepted out of the log's memory. Each node sends
@@ -33,6 +35,11 @@ func (e *expiry) mostOrphaned() int {
 		return math.MaxInt
 	}
 	return e.newer.Orphan
+}
+
+// mostInBatch returns how many values a new batch may have.
+func (e *expiry) mostInBatch() int {
+	return min(e.mostOrphaned(), replica.MaxBatchValues(ledger.MemoryValues, bft.MaxNodes))
 }
 
 // wait returns how long a batch must wait. A block can end the wait sooner.

@@ -107,3 +107,27 @@ func TestBatchesAndPromisesFitAsOrphans(t *testing.T) {
 		t.Error("a node that is in the blocks gives no 202")
 	}
 }
+
+// A batch can wait through any number of membership changes.
+func TestABatchFitsTheShareOfTheLargestCluster(t *testing.T) {
+	newer := func(nodes int) ledger.Newer {
+		q, err := bft.NewQuorum(nodes)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return ledger.New(ledger.Config{Quorum: q}).Newer()
+	}
+	share := newer(bft.MaxNodes).Share
+	values := slices.Repeat([]batch.Value{{Payload: []byte("v")}}, share+1)
+	for _, nodes := range []int{1, 4, 7} {
+		b := newBatcher(Limits{}.WithDefaults(), newSealedLoad(true), 0)
+		b.expiry.Store(&expiry{newer: newer(nodes)})
+		ticket, err := b.enqueue(time.Now(), values...)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if ticket.Len() != share {
+			t.Errorf("with %d nodes, a batch has %d values, want %d", nodes, ticket.Len(), share)
+		}
+	}
+}

@@ -11,6 +11,10 @@ func Backlogged(newer ledger.Newer, waiting int) bool {
 	return newer.Crowded || max(waiting, newer.Used) > newer.Share
 }
 
+// MaxBatchValues returns the most values that a batch may have, if the log remembers so many and the cluster can grow to maxNodes.
+// A batch can outlive its era, and shares shrink as members join. One that exceeds its author's share can expire before its turn.
+func MaxBatchValues(memory, maxNodes int) int { return max(1, memory/2/maxNodes) }
+
 // LacksHeaders returns the epoch of the next block if enough nodes have proposed in it, but too few of these headers
 // have got their votes. Otherwise it returns 0. Faulty nodes alone cannot open such an epoch.
 //
