@@ -237,8 +237,13 @@ func within(t *testing.T) context.Context {
 // poll repeats a call until it returns no error.
 func (c *cluster) poll(what string, ask func() error) {
 	c.t.Helper()
+	c.pollFor(patience, what, ask)
+}
+
+func (c *cluster) pollFor(limit time.Duration, what string, ask func() error) {
+	c.t.Helper()
 	var err error
-	if !testnet.Poll(patience, 20*time.Millisecond, func() bool { err = ask(); return err == nil }) {
+	if !testnet.Poll(limit, 20*time.Millisecond, func() bool { err = ask(); return err == nil }) {
 		c.tellStatus()
 		c.t.Fatalf("wait for %s: %v", what, err)
 	}
@@ -260,14 +265,16 @@ func (c *cluster) said(i int, what string) {
 func (c *cluster) ready(nodes ...int) {
 	c.t.Helper()
 	for _, i := range nodes {
-		c.poll("a ready node", func() error {
-			s, err := c.nodes[i].client.Status(within(c.t))
-			if err == nil && !s.Ready {
-				err = fmt.Errorf("node %d is not ready: %+v", i, s)
-			}
-			return err
-		})
+		c.poll("a ready node", func() error { return c.checkReady(i) })
 	}
+}
+
+func (c *cluster) checkReady(i int) error {
+	s, err := c.nodes[i].client.Status(within(c.t))
+	if err == nil && !s.Ready {
+		err = fmt.Errorf("node %d is not ready: %+v", i, s)
+	}
+	return err
 }
 
 // submit submits a value. The test fails if it does not get into a block.

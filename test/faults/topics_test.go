@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"abad/api"
 	"abad/internal/log/logstore"
@@ -115,7 +116,11 @@ func (c *cluster) prune(height uint64) {
 		}
 	}
 	c.startAll()
-	c.ready(c.all()...)
+	// No node has copied the current values. If they are many, each asks its peers for as long as docs/topics.md allows.
+	const asking = time.Minute
+	for i := range c.nodes {
+		c.pollFor(asking+patience, "a ready node", func() error { return c.checkReady(i) })
+	}
 }
 
 // prunedTopics returns a cluster whose nodes have all pruned its first entries, and a follower that has come too late for them.
