@@ -11,7 +11,7 @@ func Backlogged(newer ledger.Newer, waiting int) bool {
 	return newer.Crowded || max(waiting, newer.Used) > newer.Share
 }
 
-// MaxBatchValues returns the most values that a batch may have, if the log remembers so many and the cluster can grow to maxNodes.
+// MaxBatchValues returns the most values that a new batch may have, given the log's memory in values and the largest cluster.
 // A batch can outlive its era, and shares shrink as members join. One that exceeds its author's share can expire before its turn.
 func MaxBatchValues(memory, maxNodes int) int { return max(1, memory/2/maxNodes) }
 
