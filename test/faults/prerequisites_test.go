@@ -44,7 +44,10 @@ var prerequisites = map[string]func(plan) bool{
 			p.hasSteps(step{Fault: outageFault.name}, stepAt(departureFault, outageEnds))
 	},
 	"peers-apart": func(p plan) bool {
-		return p.Rules < bft.NewestRules && p.allPrune() && p.hasSteps(step{Fault: outageFault.name}, stepAt(departureFault, outageEnds))
+		departure := slices.IndexFunc(p.Rounds, func(r round) bool { return r.has(departureFault) })
+		p.Rounds = p.Rounds[:departure+1]
+		oldRules := p.Rules < bft.NewestRules && !p.hasFault(changeFault.name) // a change of members brings the newest ones
+		return oldRules && p.allPrune() && len(p.Nodes) == 4 && p.hasSteps(step{Fault: outageFault.name}, stepAt(departureFault, outageEnds))
 	},
 	"end-of-an-era": func(p plan) bool {
 		return p.allPrune() && p.hasSteps(step{Fault: outageFault.name}, stepAt(changeFault, outageEnds), stepAt(departureFault, knobs.LastBlock))
