@@ -23,9 +23,10 @@ import (
 func TestManyNames(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()
-	names, step := 1000, 50
+	names, step, untilReady := 1000, 50, patience
 	if tier.Hunt(t) > 0 {
 		names, step = 100_000, 1000
+		untilReady += time.Minute // nodes ask their peers for so many lost values for as long as docs/topics.md allows
 	}
 	m := &members{cluster: newCluster(t, 4)}
 	m.startAll()
@@ -63,6 +64,9 @@ func TestManyNames(t *testing.T) {
 	}
 	t.Log("copied and read back after ", time.Since(began))
 	m.prune(last)
+	for i := range m.nodes {
+		m.pollFor(untilReady, "a ready node", func() error { return m.checkReady(i) })
+	}
 	late.start(0)
 	m.listsNames(late.nodes[0], names)
 	for _, d := range append(daemons, late.nodes[0]) {

@@ -10,7 +10,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"abad/api"
 	"abad/internal/log/logstore"
@@ -116,11 +115,6 @@ func (c *cluster) prune(height uint64) {
 		}
 	}
 	c.startAll()
-	// No node has copied the current values. If they are many, each asks its peers for as long as docs/topics.md allows.
-	const asking = time.Minute
-	for i := range c.nodes {
-		c.pollFor(asking+patience, "a ready node", func() error { return c.checkReady(i) })
-	}
 }
 
 // prunedTopics returns a cluster whose nodes have all pruned its first entries, and a follower that has come too late for them.
@@ -134,6 +128,7 @@ func prunedTopics(t *testing.T) (*members, *cluster, *scribe) {
 	s.write(m.nodes[1])
 	s.resend(m.nodes...)
 	m.prune(old)
+	m.ready(m.all()...)
 	follower := m.follower()
 	follower.start(0)
 	if s.check(follower.nodes[0]) == 0 {
