@@ -318,7 +318,7 @@ func (c *Syncer) askRanges(ctx context.Context, from uint64, next chan<- *logsyn
 	// A node that has just come back does not know yet who has gone instead. One of f+1 has not.
 	for atOnce := c.peers.Quorum.Amplify(); len(c.positions.Proving(from)) > 0; atOnce = 1 {
 		r := logsync.Request{From: from, Values: logsync.NoValues, AtOnce: atOnce}
-		if len(c.positions.Having(c.store.Height()+1)) > 0 {
+		if len(c.positions.Having(c.store.Height()+1)) > 0 && !c.onlyLags() {
 			r.Values = from
 		}
 		blocks := min(max(c.positions.Credible().Certified, from)-from, logsync.NodeBlocks)
@@ -337,6 +337,16 @@ func (c *Syncer) askRanges(ctx context.Context, from uint64, next chan<- *logsyn
 			return
 		}
 	}
+}
+
+// lagWindows is how many windows of epochs a node can be behind, and still be taken to have got its peers' pushes.
+const lagWindows = 3
+
+// onlyLags reports whether the node seems to be behind because its pushes are late, and not because it was away. Whole blocks would
+// then repeat most of these, and hold up the rest.
+func (c *Syncer) onlyLags() bool {
+	height := c.store.Height()
+	return c.conf.Batches.BlockWaits(height+1) && !c.positions.FarAheadOf(height, lagWindows*c.conf.Rules.Epochs)
 }
 
 // AskRange asks the peers that can prove them for blocks.

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"abad/internal/log/logstore"
+	"abad/internal/log/logsync"
 	"abad/internal/node/head"
 	"abad/internal/node/peers"
 	"abad/internal/protocol/replica"
@@ -56,6 +57,44 @@ func TestCatchUpLeavesBatchesToTheFetcher(t *testing.T) {
 	if f.standsAt(0, 0) {
 		t.Error("block 1 is decided here")
 	}
+}
+
+// On saturated links, a node that asks for batches that it already has stays behind. One that was away has none of them.
+func TestALaggingNodeAsksForBlocksWithoutBatches(t *testing.T) {
+	for name, test := range map[string]struct {
+		decided      bool // the next block
+		behind, want uint64
+	}{
+		"late pushes":                   {true, 2 * ledger.DefaultEpochs, logsync.NoValues},
+		"an outage":                     {false, 2 * ledger.DefaultEpochs, 1},
+		"an outage while a block waits": {true, 4 * ledger.DefaultEpochs, 1},
+	} {
+		c, batches := newSyncer(t, 3)
+		for id := range bft.ID(3) {
+			c.positions.Set(id, net.Position{Committed: test.behind, Certified: test.behind})
+		}
+		batches.StartJobs(&replica.Ready{Fetch: []ledger.Want{{Proposer: 1, Epoch: 1, Decided: test.decided}}}, 0)
+		ctx, cancel := context.WithCancel(t.Context())
+		source := firstRequest{c.conf.Source(), make(chan logsync.Request, 3), cancel}
+		c.Copier = logsync.New(logsync.Config{Source: source, Peers: 4, Turn: batches.Turn})
+		c.askRanges(ctx, 1, nil)
+		if got := <-source.requests; got.Values != test.want {
+			t.Errorf("%s: it asks for the batches from block %d, want %d", name, got.Values, test.want)
+		}
+	}
+}
+
+// firstRequest records the first request to each peer, and ends the catch-up.
+type firstRequest struct {
+	logsync.Source
+	requests chan logsync.Request
+	end      context.CancelFunc
+}
+
+func (s firstRequest) Offer(ctx context.Context, _ bft.ID, r logsync.Request) (logsync.Offer, error) {
+	s.requests <- r
+	s.end()
+	return logsync.Offer{}, ctx.Err()
 }
 
 // A batch that is arriving is not requested as well, as long as it makes progress.
